@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { defaultConfig } from '../core/index.ts'
-import { diagnosis, page as ofPage, rest } from '../i18n/de/index.ts'
+import { loadDiagnosisBundle, firstPaintBundle, loadRemainingBundle } from '../i18n/de/index.ts'
 import { waitForLocale } from '../i18n/languages.ts'
 import { openPage } from './page.fixture.tsx'
 import { startLanguage } from './base/state/preferences.ts'
@@ -20,7 +20,11 @@ const technical = 'code, pre, kbd, option, textarea, script, style, [class*="mon
  * have a German translation.
  */
 async function leaks(): Promise<() => readonly string[]> {
-  const translations = Object.entries({ ...ofPage, ...(await rest()), ...(await diagnosis()) })
+  const translations = Object.entries({
+    ...firstPaintBundle,
+    ...(await loadRemainingBundle()),
+    ...(await loadDiagnosisBundle()),
+  })
   const english = new Set(
     translations
       .filter(([text, german]) => text !== german && !/\{\d\}/.test(text) && text.length > 2)

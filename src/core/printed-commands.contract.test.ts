@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diagnosis, page, rest } from '../i18n/de/index.ts'
+import { loadDiagnosisBundle, firstPaintBundle, loadRemainingBundle } from '../i18n/de/index.ts'
 import { buildFailureTable, modelInstallation, listRecoverySteps } from './cluster/failures/index.ts'
 import type { JsonObject } from './text/json.ts'
 import { runbookCase } from './operate/runbook/runbook-case.fixture.ts'
@@ -74,9 +74,14 @@ test.each(configurations)('every command after a failure and in a finding: %s', 
 })
 
 test('every command in a message, in English and German', async () => {
-  const messages = Object.entries({ ...page, ...(await rest()), ...(await diagnosis()) }).flatMap(
-    ([key, translation]) => [key, typeof translation === 'string' ? translation : String(translation)],
-  )
+  const messages = Object.entries({
+    ...firstPaintBundle,
+    ...(await loadRemainingBundle()),
+    ...(await loadDiagnosisBundle()),
+  }).flatMap(([key, translation]) => [
+    key,
+    typeof translation === 'string' ? translation : String(translation),
+  ])
   expect(messages.length).toBeGreaterThan(2000)
   expect(messages.flatMap(commandFaults)).toEqual([])
 })

@@ -110,11 +110,11 @@ function useMonacoEditor(props: CodePaneProps) {
 
   useEffect(() => {
     if (!container.current) return undefined
-    const newEditor = createEditor(container.current, props.label, canWrite)
+    const newEditor = createEditor(container.current, { label: props.label, canWrite })
     const model = newEditor.getModel()
     const isUserTyping = (): boolean => !isUpdating.current
     const unbind = canWrite
-      ? bindKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo() }, isUserTyping)
+      ? bindKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo(), isUserTyping })
       : undefined
     model?.onDidChangeContent(() => handleTyping(model.getValue()))
     newEditor.onDidChangeCursorPosition(({ position, source }) => {

@@ -7,16 +7,15 @@ import { toEditorText } from './text.ts'
 
 // The React component that shows the differences between two YAML texts in Monaco's diff editor.
 
-/** A mounted diff editor. */
-interface Diff {
-  /** Shows two texts. Scroll position and folding are kept while the subject is the same. */
-  readonly show: (subject: string, texts: { readonly before: string; readonly after: string }) => void
+interface DiffEditorHandle {
+  /** Shows two texts. Scroll position and folding are kept while the key is the same. */
+  readonly show: (comparisonKey: string, texts: { readonly before: string; readonly after: string }) => void
   readonly dispose: () => void
 }
 
 const minSideBySideWidthPx = 760
 
-const options: monaco.editor.IStandaloneDiffEditorConstructionOptions = {
+const diffEditorOptions: monaco.editor.IStandaloneDiffEditorConstructionOptions = {
   readOnly: true,
   domReadOnly: true,
   tabFocusMode: true,
@@ -40,57 +39,62 @@ const options: monaco.editor.IStandaloneDiffEditorConstructionOptions = {
 }
 
 type Model = monaco.editor.ITextModel
+
+/** Monaco's objects for one pair of texts. The view model computes their differences. */
 interface Comparison {
-  readonly subject: string
+  readonly key: string
   readonly original: Model
   readonly modified: Model
   readonly viewModel: { dispose: () => void }
 }
 
 /** Creates a read-only diff editor. Tab leaves it; F7 goes to the next difference. */
-function createDiff(host: HTMLElement, label: string): Diff {
-  const editor = monaco.editor.createDiffEditor(host, options)
+function createDiffEditor(container: HTMLElement, label: string): DiffEditorHandle {
+  const editor = monaco.editor.createDiffEditor(container, diffEditorOptions)
   keepAccessibleName(editor.getOriginalEditor(), t`${label} before. Read only.`)
   keepAccessibleName(editor.getModifiedEditor(), t`${label} after. Read only.`)
   let currentComparison: Comparison | null = null
-  /**
-   * Disposes of a comparison and its texts. Monaco keeps both, and a running comparison fails without its
-   * texts.
-   */
-  const disposeLater = (previousComparison: Comparison | null): void => {
-    // Monaco still reads the previous texts until the end of this task.
-    setTimeout(() => {
-      previousComparison?.viewModel.dispose()
-      previousComparison?.original.dispose()
-      previousComparison?.modified.dispose()
-    })
-  }
   return {
-    show(subject, { before, after }) {
-      if (currentComparison?.subject === subject) {
+    show(comparisonKey, { before, after }) {
+      if (currentComparison?.key === comparisonKey) {
         editModel(currentComparison.original, before)
         editModel(currentComparison.modified, after)
         return
       }
       const previousComparison = currentComparison
-      const [original, modified] = [createYamlModel(before), createYamlModel(after)]
+      const original = createYamlModel(before)
+      const modified = createYamlModel(after)
       const viewModel = editor.createViewModel({ original, modified })
       editor.setModel(viewModel)
-      currentComparison = { subject, original, modified, viewModel }
-      disposeLater(previousComparison)
+      currentComparison = { key: comparisonKey, original, modified, viewModel }
+      disposeComparisonLater(previousComparison)
     },
     dispose() {
       editor.setModel(null)
       editor.dispose()
-      disposeLater(currentComparison)
+      disposeComparisonLater(currentComparison)
     },
   }
 }
 
-type InnerEditor = monaco.editor.IStandaloneCodeEditor
+/**
+ * Frees a comparison that is no longer shown, which Monaco does not do by itself. It waits for the end of the
+ * current task, because Monaco reads the texts until then.
+ */
+function disposeComparisonLater(comparison: Comparison | null): void {
+  setTimeout(() => {
+    // The view model goes first, because it would fail without its texts if it is still computing.
+    comparison?.viewModel.dispose()
+    comparison?.original.dispose()
+    comparison?.modified.dispose()
+  })
+}
 
-/** Sets the accessible name again whenever Monaco switches between one and two columns and drops it. */
-function keepAccessibleName(editor: InnerEditor, ariaLabel: string): void {
+/**
+ * Sets the accessible name, and sets it again whenever Monaco drops it, as it does when it switches between
+ * one and two columns.
+ */
+function keepAccessibleName(editor: monaco.editor.IStandaloneCodeEditor, ariaLabel: string): void {
   const restoreName = (): void => {
     if (editor.getRawOptions().ariaLabel !== ariaLabel) editor.updateOptions({ ariaLabel })
   }
@@ -101,9 +105,9 @@ function keepAccessibleName(editor: InnerEditor, ariaLabel: string): void {
 const createYamlModel = (text: string): Model => monaco.editor.createModel(text, 'yaml')
 
 export interface DiffPaneProps {
-  /** Accessible name: `Values`. */
+  /** The start of the accessible name, such as "Values". */
   readonly label: string
-  /** Identifies the texts. For a new subject, the view starts at the top with unchanged parts folded. */
+  /** Identifies what is compared. When it changes, the view starts at the top with unchanged parts folded. */
   readonly subject: string
   readonly before: string
   readonly after: string
@@ -115,19 +119,19 @@ export interface DiffPaneProps {
  * parts are folded.
  */
 export default function DiffPane(props: DiffPaneProps): React.JSX.Element {
-  const { label, subject, before, after, theme } = props
-  const host = useRef<HTMLDivElement>(null)
-  const [diff, setDiff] = useState<Diff | null>(null)
+  const { label, subject: comparisonKey, before, after, theme } = props
+  const container = useRef<HTMLDivElement>(null)
+  const [diffEditor, setDiffEditor] = useState<DiffEditorHandle | null>(null)
   useEffect(() => {
-    if (!host.current) return undefined
-    const newDiff = createDiff(host.current, label)
-    setDiff(newDiff)
-    return () => newDiff.dispose()
+    if (!container.current) return undefined
+    const newDiffEditor = createDiffEditor(container.current, label)
+    setDiffEditor(newDiffEditor)
+    return () => newDiffEditor.dispose()
   }, [label])
   useEffect(
-    () => diff?.show(subject, { before: toEditorText(before), after: toEditorText(after) }),
-    [diff, subject, before, after],
+    () => diffEditor?.show(comparisonKey, { before: toEditorText(before), after: toEditorText(after) }),
+    [diffEditor, comparisonKey, before, after],
   )
   useEffect(() => monaco.editor.setTheme(`wizard-${theme}`), [theme])
-  return <div ref={host} style={{ position: 'absolute', inset: 0 }} data-testid="diff-pane" />
+  return <div ref={container} style={{ position: 'absolute', inset: 0 }} data-testid="diff-pane" />
 }

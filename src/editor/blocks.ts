@@ -1,69 +1,109 @@
-// Computes which blocks of a YAML text are folded in the editor. It works on plain text and does not depend
-// on Monaco.
+// Computes which ranges of a YAML text are folded in the editor. Some are folded automatically, because they
+// match a pattern, and others by the user. This file works on plain text and does not depend on Monaco.
 
-/** A range of lines that can be folded. The first one stays visible. Lines start at 1. */
+/** A range of lines that can be folded. Its first line stays visible. Lines are counted from 1. */
 export interface Block {
   readonly line: number
   readonly lastLine: number
 }
 
-/** Measures the block that begins at a line. It ends before the next line that is not indented deeper. */
-function measureBlock(lines: readonly string[], line: number): Block {
-  const indentation = lines[line - 1]?.search(/\S/) ?? 0
-  let lastLine = line
-  for (let index = line; index < lines.length; index++) {
-    const lineIndentation = lines[index]?.search(/\S/) ?? -1
-    if (lineIndentation > indentation) lastLine = index + 1
-    else if (lineIndentation >= 0) break
-  }
-  return { line, lastLine }
+/** A range that is folded automatically. Its name identifies it across changes of the text. */
+interface AutoFoldRange extends Block {
+  readonly name: string
 }
-
-/** Finds the blocks that begin on the last line of each match. Group 1 of the pattern is their name. */
-export function findBlocks(text: string, pattern: RegExp | undefined): readonly (Block & { name: string })[] {
-  const lines = text.split('\n')
-  return [...(pattern ? text.matchAll(pattern) : [])].map(({ 0: head, 1: name = '', index }) => ({
-    name,
-    ...measureBlock(lines, text.slice(0, index + head.length).split('\n').length),
-  }))
-}
-
-/** Checks whether folding a block hides a line. */
-export const hidesLine = (block: Block, line: number): boolean => line > block.line && line <= block.lastLine
-
-/** Returns the line itself, or the first line of the outermost fold that hides it. */
-export const findVisibleLine = (folds: readonly Block[], line: number): number =>
-  Math.min(line, ...folds.filter((fold) => hidesLine(fold, line)).map((fold) => fold.line))
 
 /**
- * Computes the folds after the text has changed. Blocks that match the pattern are folded, unless the user
- * has opened them. The user's own folds stay if their first line is before or after everything that has
- * changed.
+ * Finds the ranges to fold automatically. Each begins on the last line of a match of the pattern, and is
+ * named by the pattern's first group.
+ */
+export function findBlocks(text: string, autoFoldPattern: RegExp | undefined): readonly AutoFoldRange[] {
+  if (!autoFoldPattern) return []
+  const lines = text.split('\n')
+  return [...text.matchAll(autoFoldPattern)].map((match) => {
+    const [matchedText, name = ''] = match
+    const textThroughMatch = text.slice(0, match.index + matchedText.length)
+    const firstLine = textThroughMatch.split('\n').length
+    return { name, ...measureFoldRange(lines, firstLine) }
+  })
+}
+
+export function hidesLine(fold: Block, line: number): boolean {
+  return line > fold.line && line <= fold.lastLine
+}
+
+/** Returns the line itself, or the first line of the outermost fold that hides it. */
+export function findVisibleLine(folds: readonly Block[], line: number): number {
+  const hidingFolds = folds.filter((fold) => hidesLine(fold, line))
+  return Math.min(line, ...hidingFolds.map((fold) => fold.line))
+}
+
+/**
+ * Computes the folds after the text has changed, sorted by their first line. Ranges that match the pattern
+ * are folded, unless the user has opened them. A fold that the user has made stays if its first line is found
+ * again.
  */
 export function carryOverFolds(
-  before: string,
-  after: string,
-  folds: readonly Block[],
-  pattern: RegExp | undefined,
+  oldText: string,
+  newText: string,
+  oldFolds: readonly Block[],
+  autoFoldPattern: RegExp | undefined,
 ): readonly Block[] {
-  const hasSameStart = (blocks: readonly Block[], { line }: Block): boolean =>
-    blocks.some((block) => block.line === line)
-  const oldBlocks = findBlocks(before, pattern)
-  const openedNames = oldBlocks.filter((block) => !hasSameStart(folds, block)).map(({ name }) => name)
-  const [oldLines, newLines] = [before.split('\n'), after.split('\n')]
-  const shift = newLines.length - oldLines.length
-  const firstChange = oldLines.findIndex((text, index) => text !== newLines[index]) + 1
-  const userFolds = folds
-    .filter((fold) => !hasSameStart(oldBlocks, fold))
-    .flatMap(({ line }) => {
-      // Below the first change, the line has moved by `shift`, or has stayed. Its text tells which.
-      const newLine = (line < firstChange ? [line] : [line + shift, line]).find(
-        (candidate) => newLines[candidate - 1] === oldLines[line - 1],
-      )
-      return newLine === undefined ? [] : [measureBlock(newLines, newLine)]
-    })
-  return [
-    ...userFolds,
-    ...findBlocks(after, pattern).filter(({ name }) => !openedNames.includes(name)),
-  ].toSorted((a, b) => a.line - b.line)
+  const oldAutoRanges = findBlocks(oldText, autoFoldPattern)
+  const openedRanges = oldAutoRanges.filter((range) => !hasRangeAtLine(oldFolds, range.line))
+  const openedNames = new Set(openedRanges.map(({ name }) => name))
+  const newAutoFolds = findBlocks(newText, autoFoldPattern).filter(({ name }) => !openedNames.has(name))
+
+  const oldUserFolds = oldFolds.filter((fold) => !hasRangeAtLine(oldAutoRanges, fold.line))
+  const newUserFolds = moveFolds(oldUserFolds, oldText.split('\n'), newText.split('\n'))
+  return [...newUserFolds, ...newAutoFolds].toSorted((a, b) => a.line - b.line)
+}
+
+/**
+ * Finds folds of the old text in the new one. Above the first change, a fold stays where it is. Below it, a
+ * fold has either moved by the number of added lines or stayed, and the text of its first line tells which.
+ * If neither fits, it is dropped.
+ */
+function moveFolds(
+  folds: readonly Block[],
+  oldLines: readonly string[],
+  newLines: readonly string[],
+): Block[] {
+  const addedLineCount = newLines.length - oldLines.length
+  const firstChangedIndex = oldLines.findIndex((text, index) => text !== newLines[index])
+  const firstChangedLine = firstChangedIndex === -1 ? null : firstChangedIndex + 1
+  const movedFolds: Block[] = []
+  for (const fold of folds) {
+    const oldLine = fold.line
+    const oldLineText = getLineText(oldLines, oldLine)
+    const isAboveFirstChange = firstChangedLine !== null && oldLine < firstChangedLine
+    const candidateLines = isAboveFirstChange ? [oldLine] : [oldLine + addedLineCount, oldLine]
+    const newLine = candidateLines.find((line) => getLineText(newLines, line) === oldLineText)
+    if (newLine !== undefined) movedFolds.push(measureFoldRange(newLines, newLine))
+  }
+  return movedFolds
+}
+
+/**
+ * Measures the range that begins at a line. It includes the following lines that are indented deeper, and
+ * blank lines between them.
+ */
+function measureFoldRange(lines: readonly string[], firstLine: number): Block {
+  const firstIndentation = getLineText(lines, firstLine)?.search(/\S/) ?? 0
+  let lastLine = firstLine
+  for (let line = firstLine + 1; line <= lines.length; line++) {
+    const indentation = (getLineText(lines, line) ?? '').search(/\S/)
+    const isBlank = indentation === -1
+    if (isBlank) continue
+    if (indentation <= firstIndentation) break
+    lastLine = line
+  }
+  return { line: firstLine, lastLine }
+}
+
+function hasRangeAtLine(ranges: readonly Block[], firstLine: number): boolean {
+  return ranges.some((range) => range.line === firstLine)
+}
+
+function getLineText(lines: readonly string[], line: number): string | undefined {
+  return lines[line - 1]
 }

@@ -5,17 +5,17 @@ import { findMinimalEdit } from './text.ts'
 // Creates and configures the Monaco editor for YAML, and connects its keys to the page.
 
 /**
- * Creates the element for popups and hovers. It is next to the pane, because the pane would clip them, and in
- * the same landmark.
+ * Creates the element for popups and hovers. It is outside the editor's container, which would clip them, but
+ * in the same `section`, so that screen readers find them in the same region of the page.
  */
-function createWidgetLayer(host: HTMLElement): HTMLElement {
-  const layer = document.createElement('div')
+function createPopupLayer(container: HTMLElement): HTMLElement {
+  const popupLayer = document.createElement('div')
   // Monaco's styles depend on this class.
-  layer.className = 'monaco-editor'
-  layer.style.position = 'absolute'
-  const landmark = host.closest('section') ?? document.body
-  landmark.append(layer)
-  return layer
+  popupLayer.className = 'monaco-editor'
+  popupLayer.style.position = 'absolute'
+  const region = container.closest('section') ?? document.body
+  region.append(popupLayer)
+  return popupLayer
 }
 
 export type Editor = monaco.editor.IStandaloneCodeEditor
@@ -27,71 +27,78 @@ const formatAccessibleName = (label: string, canWrite: boolean): string =>
     : t`${label}. Read only. Press Control M to let Tab leave the editor.`
 
 /**
- * Marking brackets would parse the text once more on each keystroke. Models know the first option only by its
- * dotted name.
+ * Marking brackets would parse the text once more on each keystroke. The first option must be written with a
+ * dot, because Monaco's text models do not see its nested form.
  */
-const withoutBrackets = { 'bracketPairColorization.enabled': false, matchBrackets: 'never' } as const
+const bracketMarkingOff = { 'bracketPairColorization.enabled': false, matchBrackets: 'never' } as const
+
+const yamlEditorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
+  tabFocusMode: true,
+  renderValidationDecorations: 'on',
+  automaticLayout: true,
+  minimap: { enabled: false },
+  scrollBeyondLastLine: false,
+  fontSize: 12.5,
+  lineHeight: 18,
+  fontFamily: editorFont,
+  fontLigatures: false,
+  tabSize: 2,
+  insertSpaces: true,
+  detectIndentation: false,
+  lineNumbersMinChars: 4,
+  lineDecorationsWidth: 0,
+  ...bracketMarkingOff,
+  guides: { indentation: false },
+  // A folded line would look like a changed one.
+  foldingHighlight: false,
+  occurrencesHighlight: 'off',
+  renderLineHighlight: 'none',
+  // The default draws the spaces of a selection in a layer that reads every visible line for each key.
+  experimentalWhitespaceRendering: 'off',
+  renderFinalNewline: 'off',
+  overviewRulerLanes: 2,
+  overviewRulerBorder: false,
+  hideCursorInOverviewRuler: true,
+  padding: { top: 6, bottom: 14 },
+  fixedOverflowWidgets: true,
+  wordBasedSuggestions: 'off',
+  quickSuggestions: { other: 'on', strings: 'on', comments: 'off' },
+  suggest: { showWords: false, showSnippets: false },
+  suggestSelection: 'first',
+  unicodeHighlight: { ambiguousCharacters: false },
+  scrollbar: {
+    alwaysConsumeMouseWheel: false,
+    useShadows: false,
+    // Otherwise, folding the longest line at the end of the text shifts the lines against their numbers.
+    ignoreHorizontalScrollbarInContentHeight: true,
+  },
+}
 
 /** Creates a YAML editor. Tab leaves it until the user types. */
-export function createEditor(host: HTMLElement, label: string, canWrite: boolean): Editor {
-  const layer = createWidgetLayer(host)
+export function createEditor(
+  container: HTMLElement,
+  { label, canWrite }: { readonly label: string; readonly canWrite: boolean },
+): Editor {
+  const popupLayer = createPopupLayer(container)
   const model = monaco.editor.createModel('', 'yaml')
-  const editor = monaco.editor.create(host, {
+  const editor = monaco.editor.create(container, {
+    ...yamlEditorOptions,
     model,
     ariaLabel: formatAccessibleName(label, canWrite),
     readOnly: !canWrite,
     domReadOnly: !canWrite,
-    tabFocusMode: true,
-    renderValidationDecorations: 'on',
-    automaticLayout: true,
-    minimap: { enabled: false },
-    scrollBeyondLastLine: false,
-    fontSize: 12.5,
-    lineHeight: 18,
-    fontFamily: editorFont,
-    fontLigatures: false,
-    tabSize: 2,
-    insertSpaces: true,
-    detectIndentation: false,
-    lineNumbersMinChars: 4,
-    lineDecorationsWidth: 0,
-    ...withoutBrackets,
-    guides: { indentation: false },
-    // A folded line would look like a changed one.
-    foldingHighlight: false,
-    occurrencesHighlight: 'off',
-    renderLineHighlight: 'none',
-    // The default draws the spaces of a selection in a layer that reads every visible line for each key.
-    experimentalWhitespaceRendering: 'off',
-    renderFinalNewline: 'off',
-    overviewRulerLanes: 2,
-    overviewRulerBorder: false,
-    hideCursorInOverviewRuler: true,
-    padding: { top: 6, bottom: 14 },
-    fixedOverflowWidgets: true,
-    overflowWidgetsDomNode: layer,
-    wordBasedSuggestions: 'off',
-    quickSuggestions: { other: 'on', strings: 'on', comments: 'off' },
-    suggest: { showWords: false, showSnippets: false },
-    suggestSelection: 'first',
-    unicodeHighlight: { ambiguousCharacters: false },
-    scrollbar: {
-      alwaysConsumeMouseWheel: false,
-      useShadows: false,
-      // Otherwise, folding the longest line at the end of the text shifts the lines against their numbers.
-      ignoreHorizontalScrollbarInContentHeight: true,
-    },
+    overflowWidgetsDomNode: popupLayer,
   })
   // The diagram above the editor and the message below it change its height while the user types.
   editor.onDidLayoutChange(() => {
     const cursor = editor.hasTextFocus() && editor.getPosition()
     if (cursor) editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate)
   })
-  editor.onDidDispose(() => layer.remove())
+  editor.onDidDispose(() => popupLayer.remove())
   return editor
 }
 
-/** Callbacks for edits in the pane. */
+/** The callbacks through which an editable editor reports to the page. */
 export interface EditorCallbacks {
   /** Receives the complete text after each edit by the user. */
   readonly onEdit: (text: string) => void
@@ -100,31 +107,33 @@ export interface EditorCallbacks {
   readonly onRedo: () => void
 }
 
+interface KeyCallbacks extends Omit<EditorCallbacks, 'onEdit'> {
+  /** Tells whether the current change of the text comes from the keyboard, and not from the form. */
+  readonly isUserTyping: () => boolean
+}
+
+/** A condition in Monaco's own syntax, which holds if Escape has no popup, selection or snippet to close. */
+const nothingToCloseCondition =
+  '!suggestWidgetVisible && !findWidgetVisible && !editorHasSelection && !markersNavigationVisible && !inSnippetMode && !parameterHintsVisible'
+
 /**
  * Connects the editor's undo and redo keys to the page, and makes Tab indent only while the user types.
  * Returns a function to unbind.
  */
-export function bindKeys(
-  editor: Editor,
-  { onUndo, onRedo }: Omit<EditorCallbacks, 'onEdit'>,
-  isUserTyping: () => boolean,
-): () => void {
+export function bindKeys(editor: Editor, { onUndo, onRedo, isUserTyping }: KeyCallbacks): () => void {
   const { CtrlCmd, Shift } = monaco.KeyMod
   const { KeyZ, KeyY, Escape } = monaco.KeyCode
   editor.addCommand(CtrlCmd | KeyZ, onUndo)
   editor.addCommand(CtrlCmd | Shift | KeyZ, onRedo)
   editor.addCommand(CtrlCmd | KeyY, onRedo)
-  // In `tabFocusMode`, Tab leaves the editor. Escape turns it on, unless Escape has a popup or a selection to
-  // close.
-  editor.addCommand(
-    Escape,
-    () => editor.updateOptions({ tabFocusMode: true }),
-    '!suggestWidgetVisible && !findWidgetVisible && !editorHasSelection && !markersNavigationVisible && !inSnippetMode && !parameterHintsVisible',
-  )
-  const blurListener = editor.onDidBlurEditorText(() => editor.updateOptions({ tabFocusMode: true }))
-  // An edit of the form can arrive after Tab has moved on to the editor.
+  const letTabLeaveEditor = (): void => editor.updateOptions({ tabFocusMode: true })
+  const letTabIndent = (): void => editor.updateOptions({ tabFocusMode: false })
+  editor.addCommand(Escape, letTabLeaveEditor, nothingToCloseCondition)
+  const blurListener = editor.onDidBlurEditorText(letTabLeaveEditor)
   const typingListener = editor.onDidChangeModelContent(() => {
-    if (editor.hasTextFocus() && isUserTyping()) editor.updateOptions({ tabFocusMode: false })
+    // The focus alone does not prove typing: a change from the form can arrive after the user has tabbed into
+    // the editor.
+    if (editor.hasTextFocus() && isUserTyping()) letTabIndent()
   })
   return () => {
     blurListener.dispose()
@@ -132,13 +141,11 @@ export function bindKeys(
   }
 }
 
-type Model = monaco.editor.ITextModel
-
 /**
  * Changes a model with the smallest possible edit, which preserves cursor, selection, scroll position and
  * folding.
  */
-export function editModel(model: Model, text: string): void {
+export function editModel(model: monaco.editor.ITextModel, text: string): void {
   const edit = findMinimalEdit(model.getValue(), text)
   if (!edit) return
   const start = model.getPositionAt(edit.start)

@@ -1,7 +1,9 @@
 import { type Block, hidesLine } from './blocks.ts'
 import type { Editor } from './create-editor.ts'
 
-// Reads and sets the folded blocks of a Monaco editor.
+// Reads and sets the folds of a Monaco editor, by saving and restoring the state of its folding controller,
+// which takes effect at once. Monaco's commands for folding would wait until it has analysed a new text, so a
+// long block would be visible for a moment, and then the lines would jump.
 
 /** How Monaco 0.57 saves its folds. */
 interface FoldingState {
@@ -12,13 +14,11 @@ interface FoldingState {
   }[]
 }
 
-// Monaco's commands for folding wait until it has analysed the new text, which shows a long block for a
-// moment and then moves the lines. Saving and restoring its state takes effect at once.
-const getFolding = (editor: Editor) => editor.getContribution('editor.contrib.folding')
+const getFoldingController = (editor: Editor) => editor.getContribution('editor.contrib.folding')
 
 /** Returns the blocks that are folded now. */
 export function readFolds(editor: Editor): readonly Block[] {
-  const state = getFolding(editor)?.saveViewState?.() as FoldingState | undefined
+  const state = getFoldingController(editor)?.saveViewState?.() as FoldingState | undefined
   return (state?.collapsedRegions ?? [])
     .filter(({ isCollapsed }) => isCollapsed)
     .map(({ startLineNumber, endLineNumber }) => ({ line: startLineNumber, lastLine: endLineNumber }))
@@ -40,5 +40,5 @@ export function setFolds(editor: Editor, folds: readonly Block[]): void {
       isCollapsed: true,
     })),
   }
-  getFolding(editor)?.restoreViewState?.(state)
+  getFoldingController(editor)?.restoreViewState?.(state)
 }

@@ -6,13 +6,13 @@ import { formatHoverMarkdown } from './text.ts'
 
 // Connects our completions, hover texts and quick fixes to a Monaco editor.
 
-interface Cancellation {
+interface CancellationToken {
   readonly isCancellationRequested: boolean
   readonly onCancellationRequested: (listener: () => void) => unknown
 }
 
 /** Converts Monaco's cancellation token to an abort signal. */
-function toAbortSignal(token: Cancellation): AbortSignal {
+function toAbortSignal(token: CancellationToken): AbortSignal {
   const controller = new AbortController()
   if (token.isCancellationRequested) controller.abort()
   token.onCancellationRequested(() => controller.abort())
@@ -25,18 +25,27 @@ const toRange = ({ startLine, startColumn, endLine, endColumn }: TextSpan): mona
 
 const { CompletionItemInsertTextRule, CompletionItemKind, CompletionItemTag } = monaco.languages
 
-const itemKinds = {
+const monacoKindByCompletionKind = {
   key: CompletionItemKind.Property,
   value: CompletionItemKind.Value,
   item: CompletionItemKind.Property,
 }
 
-/** Requests further suggestions without a message if there are none. */
+/**
+ * Opens the list of suggestions again. With `auto`, Monaco does not show "No suggestions" if the list is
+ * empty.
+ */
 const suggestAgainCommand = {
   id: 'editor.action.triggerSuggest',
   title: 'Suggest',
   arguments: [{ auto: true }],
 }
+
+/** Monaco sorts suggestions by a text, so their numbers need leading zeros. */
+const sortTextDigitCount = 4
+
+/** Matches the end of `key: ` or `- `, where a value starts. */
+const valueStartPattern = /[:-] $/
 
 /**
  * Converts a completion for Monaco. `index` preserves the order; `typedText` is the text in its range, which
@@ -47,26 +56,34 @@ function toCompletionItem(
   index: number,
   typedText: string,
 ): monaco.languages.CompletionItem {
-  // `pro` marks a setting that needs vCluster Platform.
-  const { label, detail, documentation, pro, deprecated } = completion
-  const quote = /^['"]/.exec(typedText)?.[0] ?? ''
-  return {
-    label: { label, description: [detail, pro && 'Platform'].filter(Boolean).join(' · ') },
-    kind: itemKinds[completion.kind],
-    filterText: `${quote}${label}`,
-    sortText: String(index).padStart(4, '0'),
+  const { label, detail, documentation, pro: needsPlatform, deprecated: isDeprecated } = completion
+  const openingQuote = /^['"]/.exec(typedText)?.[0] ?? ''
+  const descriptionParts = detail ? [detail] : []
+  if (needsPlatform) descriptionParts.push('Platform')
+  const item: monaco.languages.CompletionItem = {
+    label: { label, description: descriptionParts.join(' · ') },
+    kind: monacoKindByCompletionKind[completion.kind],
+    filterText: `${openingQuote}${label}`,
+    sortText: String(index).padStart(sortTextDigitCount, '0'),
     insertText: completion.insert,
     // The inserted text is already indented.
     insertTextRules: CompletionItemInsertTextRule.KeepWhitespace,
     range: toRange(completion.range),
-    ...(documentation && { documentation }),
-    ...(deprecated && { tags: [CompletionItemTag.Deprecated] }),
-    ...(completion.isOpen && { command: suggestAgainCommand }),
   }
+  if (documentation) item.documentation = documentation
+  if (isDeprecated) item.tags = [CompletionItemTag.Deprecated]
+  const shouldSuggestAgain = completion.isOpen
+  if (shouldSuggestAgain) item.command = suggestAgainCommand
+  return item
+}
+
+interface SpanEdit {
+  readonly range: TextSpan
+  readonly text: string
 }
 
 /** Applies edits to the text as one undo step. */
-type Rewrite = (edits: readonly { readonly range: TextSpan; readonly text: string }[]) => void
+type ApplyEdits = (edits: readonly SpanEdit[]) => void
 
 /** A fix for a problem, offered at its line. */
 export interface QuickFix {
@@ -74,13 +91,13 @@ export interface QuickFix {
   /** Whether it is the recommended fix. */
   readonly isPreferred: boolean
   /** Applies the fix in the text or elsewhere. */
-  readonly run: (rewrite: Rewrite) => void
+  readonly run: (applyEdits: ApplyEdits) => void
 }
 
 /**
- * Language support for a text. Offsets refer to the text in the editor (`toEditorText`), and lines start at
- * 1. After `signal` aborts, no answer is needed. If there is no answer, methods return an empty list or null
- * and never reject.
+ * Language support for a text. Offsets refer to the text as the editor holds it, with LF line endings and
+ * without a byte order mark. Lines start at 1. After `signal` aborts, no answer is needed. If there is no
+ * answer, methods return an empty list or null and never reject.
  */
 export interface LanguageService {
   readonly complete: (text: string, offset: number, signal: AbortSignal) => Promise<readonly Completion[]>
@@ -99,7 +116,7 @@ type Model = monaco.editor.ITextModel
 // Warms up `localeCompare`: its first call creates a collator, which would delay the first suggestions.
 void 'a'.localeCompare('b')
 
-const language = 'yaml'
+const monacoLanguageId = 'yaml'
 const fixCommand = 'wizard.runFix'
 
 /** Monaco passes untyped arguments to commands. */
@@ -123,11 +140,14 @@ export function registerLanguage(editor: Editor, service: LanguageService): () =
   const editorModel = editor.getModel()
   const { languages } = monaco
   const disposables = [
-    languages.registerCompletionItemProvider(language, createCompletionProvider(editorModel, service)),
-    languages.registerHoverProvider(language, createHoverProvider(editorModel, service)),
+    languages.registerCompletionItemProvider(
+      monacoLanguageId,
+      createCompletionProvider(editorModel, service),
+    ),
+    languages.registerHoverProvider(monacoLanguageId, createHoverProvider(editorModel, service)),
     languages.registerCodeActionProvider(
-      language,
-      createFixProvider(editorModel, service, (edits) => applyRewrite(editor, edits)),
+      monacoLanguageId,
+      createFixProvider(editorModel, service, (edits) => applyEditsToEditor(editor, edits)),
       { providedCodeActionKinds: ['quickfix'] },
     ),
   ]
@@ -140,12 +160,12 @@ const createCompletionProvider = (
   editorModel: Model | null,
   service: LanguageService,
 ): monaco.languages.CompletionItemProvider => ({
-  // A space after a colon or dash starts a new value; other spaces only indent.
+  // A space starts a new value if it follows a colon or dash.
   triggerCharacters: [' '],
   provideCompletionItems: async (model, position, { triggerCharacter }, token) => {
     const textBeforeCursor = model.getLineContent(position.lineNumber).slice(0, position.column - 1)
-    if (model !== editorModel || (triggerCharacter === ' ' && !/[:-] $/.test(textBeforeCursor)))
-      return { suggestions: [] }
+    const isOrdinarySpace = triggerCharacter === ' ' && !valueStartPattern.test(textBeforeCursor)
+    if (model !== editorModel || isOrdinarySpace) return { suggestions: [] }
     const completions = await service.complete(
       model.getValue(),
       model.getOffsetAt(position),
@@ -166,44 +186,43 @@ const createHoverProvider = (
     if (model !== editorModel) return null
     const hover = await service.hover(model.getValue(), model.getOffsetAt(position), toAbortSignal(token))
     if (!hover) return null
-    const link = service.hoverAction(hover)
-    runHoverAction = link?.run
-    const links = link
-      ? [
-          {
-            value: `[${link.title}](command:${hoverCommand})`,
-            isTrusted: { enabledCommands: [hoverCommand] },
-          },
-        ]
-      : []
-    return { range: toRange(hover.range), contents: [...formatHoverMarkdown(hover), ...links] }
+    const action = service.hoverAction(hover)
+    runHoverAction = action?.run
+    const contents: monaco.IMarkdownString[] = [{ value: formatHoverMarkdown(hover) }]
+    if (action) {
+      contents.push({
+        value: `[${action.title}](command:${hoverCommand})`,
+        isTrusted: { enabledCommands: [hoverCommand] },
+      })
+    }
+    return { range: toRange(hover.range), contents }
   },
 })
 
 const createFixProvider = (
   editorModel: Model | null,
   service: LanguageService,
-  rewrite: Rewrite,
+  applyEdits: ApplyEdits,
 ): monaco.languages.CodeActionProvider => ({
   provideCodeActions: async (model, range, _, token) => {
     if (model !== editorModel) return null
     const lines = { first: range.startLineNumber, last: range.endLineNumber }
     const quickFixes = await service.fixes(model.getValue(), lines, toAbortSignal(token))
-    return { actions: quickFixes.map((fix) => toCodeAction(fix, rewrite)), dispose: () => undefined }
+    return { actions: quickFixes.map((fix) => toCodeAction(fix, applyEdits)), dispose: () => undefined }
   },
 })
 
 const toCodeAction = (
   { title, isPreferred, run }: QuickFix,
-  rewrite: Rewrite,
+  applyEdits: ApplyEdits,
 ): monaco.languages.CodeAction => ({
   title,
   isPreferred,
   kind: 'quickfix',
-  command: { id: fixCommand, title, arguments: [() => run(rewrite)] },
+  command: { id: fixCommand, title, arguments: [() => run(applyEdits)] },
 })
 
-function applyRewrite(editor: Editor, edits: Parameters<Rewrite>[0]): void {
+function applyEditsToEditor(editor: Editor, edits: readonly SpanEdit[]): void {
   editor.executeEdits(
     'fix',
     edits.map(({ range, text }) => ({ range: toRange(range), text })),

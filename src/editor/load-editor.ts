@@ -1,7 +1,9 @@
 import { getLanguageId, type LanguageId } from '../i18n/index.ts'
 
+// Loads the components that use the Monaco editor, in the language of the page.
+
 /** Translations of Monaco's own texts, such as menus and the find widget. English is built in. */
-const translations: Partial<Record<LanguageId, () => Promise<unknown>>> = {
+const monacoTranslationLoaders: Partial<Record<LanguageId, () => Promise<unknown>>> = {
   de: () => import('monaco-editor/nls/lang/de'),
 }
 
@@ -9,7 +11,8 @@ const translations: Partial<Record<LanguageId, () => Promise<unknown>>> = {
  * Loads a component that uses Monaco. The translations must be loaded first, because Monaco reads them while
  * it loads.
  */
-export async function loadEditor<T>(load: () => Promise<T>): Promise<T> {
-  await translations[getLanguageId()]?.()
-  return load()
+export async function loadEditor<T>(importComponent: () => Promise<T>): Promise<T> {
+  const loadMonacoTranslations = monacoTranslationLoaders[getLanguageId()]
+  await loadMonacoTranslations?.()
+  return importComponent()
 }

@@ -23,67 +23,79 @@ import 'monaco-editor/languages/definitions/yaml/register'
 import { createWorkerStarter } from './worker-starter.ts'
 
 /** Starts Monaco's own worker for diffs, word lists and links. */
-const startEditorWorker = createWorkerStarter('wizard-worker', editorWorkerUrl, 'editor')
+const startEditorWorker = createWorkerStarter({
+  policyName: 'wizard-worker',
+  scriptUrl: editorWorkerUrl,
+  workerName: 'editor',
+})
 
 globalThis.MonacoEnvironment = { getWorker: startEditorWorker }
 
-/** This does not use the CSS variable `--mono`, which may change after Monaco has measured the font. */
+/**
+ * The web font, followed by the CSS variable that lists the monospace fonts of the user's system. The page's
+ * usual variable `--mono` is unsuitable, because it may change after Monaco has measured the font.
+ */
 export const editorFont = "'JetBrains Mono', var(--mono-installed)"
 
 // Monaco measures characters once. If the font cannot be loaded, the measures of its fallback stay right.
 document.fonts.load("1em 'JetBrains Mono', monospace").then(monaco.editor.remeasureFonts, () => {})
 
-/** Monaco wants the colours of tokens without `#`. Below, two more digits after a colour are its opacity. */
-const colours = {
+/** The colours of each theme, as hex digits without `#`, which is how Monaco wants them for tokens. */
+const palettes = {
   light: {
-    accent: '2456d6',
-    background: '#ffffff',
-    raised: '#f3f5f8',
+    yamlKey: '2456d6',
+    background: 'ffffff',
+    unchangedRegionBackground: 'f3f5f8',
     text: '1a2027',
-    faint: '5f6a77',
-    // Keeps comments readable on highlighted lines.
+    diffFiller: '5f6a77',
+    // This shade keeps comments readable on highlighted lines.
     comment: '57626f',
-    added: '1b6e3c',
-    removed: 'b3261e',
+    addedText: '1b6e3c',
+    removedText: 'b3261e',
   },
   dark: {
-    accent: '8db0ff',
-    background: '#161a20',
-    raised: '#1f252e',
+    yamlKey: '8db0ff',
+    background: '161a20',
+    unchangedRegionBackground: '1f252e',
     text: 'e7ebf0',
-    faint: '8996a5',
+    diffFiller: '8996a5',
     comment: '9aa6b4',
-    added: '6fd198',
-    removed: 'ff8f85',
+    addedText: '6fd198',
+    removedText: 'ff8f85',
   },
 }
 
+/** Opacities, as the two hex digits that follow a colour. */
+const opacities = { changedLine: '12', changedText: '18', diffFiller: '33' }
+
+const transparentColour = '#00000000'
+
 function defineTheme(name: 'light' | 'dark'): void {
-  const colour = colours[name]
+  const palette = palettes[name]
   monaco.editor.defineTheme(`wizard-${name}`, {
     base: name === 'dark' ? 'vs-dark' : 'vs',
     inherit: true,
     rules: [
-      { token: 'type', foreground: colour.accent },
-      { token: 'string', foreground: colour.text },
+      { token: 'type', foreground: palette.yamlKey },
+      { token: 'string', foreground: palette.text },
       // Overrides the colour that the base theme sets for these tokens.
-      { token: 'string.yaml', foreground: colour.text },
-      { token: 'number', foreground: colour.text },
-      { token: 'keyword', foreground: colour.text },
-      { token: 'comment', foreground: colour.comment },
+      { token: 'string.yaml', foreground: palette.text },
+      { token: 'number', foreground: palette.text },
+      { token: 'keyword', foreground: palette.text },
+      { token: 'comment', foreground: palette.comment },
     ],
     colors: {
-      'editor.background': colour.background,
-      'editorLineNumber.foreground': `#${colour.comment}`,
-      'diffEditor.insertedLineBackground': `#${colour.added}12`,
-      'diffEditor.insertedTextBackground': `#${colour.added}18`,
-      'diffEditor.removedLineBackground': `#${colour.removed}12`,
-      'diffEditor.removedTextBackground': `#${colour.removed}18`,
-      'diffEditor.unchangedCodeBackground': '#00000000',
-      'diffEditor.unchangedRegionBackground': colour.raised,
-      'diffEditor.unchangedRegionForeground': `#${colour.comment}`,
-      'diffEditor.unchangedRegionShadow': '#00000000',
-      'diffEditor.diagonalFill': `#${colour.faint}33`,
+      'editor.background': `#${palette.background}`,
+      'editorLineNumber.foreground': `#${palette.comment}`,
+      'diffEditor.insertedLineBackground': `#${palette.addedText}${opacities.changedLine}`,
+      'diffEditor.insertedTextBackground': `#${palette.addedText}${opacities.changedText}`,
+      'diffEditor.removedLineBackground': `#${palette.removedText}${opacities.changedLine}`,
+      'diffEditor.removedTextBackground': `#${palette.removedText}${opacities.changedText}`,
+      'diffEditor.unchangedCodeBackground': transparentColour,
+      'diffEditor.unchangedRegionBackground': `#${palette.unchangedRegionBackground}`,
+      'diffEditor.unchangedRegionForeground': `#${palette.comment}`,
+      'diffEditor.unchangedRegionShadow': transparentColour,
+      'diffEditor.diagonalFill': `#${palette.diffFiller}${opacities.diffFiller}`,
     },
   })
 }

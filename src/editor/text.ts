@@ -3,22 +3,30 @@ import type { Hover } from '../core/checks/language/index.ts'
 // Converts texts for the editor: hover help to Markdown, line endings in both directions, and changes to
 // minimal edits.
 
-const escapeMarkdown = (text: string): string =>
-  text.replaceAll(/[\\`*_{}[\]()#+\-.!|<>~&:]/g, String.raw`\$&`)
+/** Matches each character that can have a meaning in Markdown, such as `*` or `[`. */
+const markdownSyntaxPattern = /[\\`*_{}[\]()#+\-.!|<>~&:]/g
 
-/** Formats hover help as Markdown: the path, followed by one paragraph per line. */
-export function formatHoverMarkdown({
-  lines: [path = '', ...lines],
-}: Hover): readonly { readonly value: string }[] {
-  return [{ value: `**${escapeMarkdown(path)}**\n\n${lines.map(escapeMarkdown).join('  \n')}` }]
-}
-
-/** The editor would display a byte order mark as a character. */
+/** The editor would display a byte order mark (BOM) as a character. */
 const byteOrderMark = '\ufeff'
 
-/** Converts a text for the editor: simple line endings and no byte order mark. */
-export const toEditorText = (text: string): string =>
-  (text.startsWith(byteOrderMark) ? text.slice(1) : text).replaceAll('\r\n', '\n')
+/** In Markdown, two spaces at the end of a line force a line break. */
+const markdownLineBreak = '  \n'
+
+/** Formats hover help as Markdown. Its first line is the path of the setting, which becomes a bold title. */
+export function formatHoverMarkdown(hover: Hover): string {
+  const [title = '', ...bodyLines] = hover.lines.map(escapeMarkdown)
+  return `**${title}**\n\n${bodyLines.join(markdownLineBreak)}`
+}
+
+function escapeMarkdown(text: string): string {
+  return text.replaceAll(markdownSyntaxPattern, String.raw`\$&`)
+}
+
+/** Returns a text as the editor holds it: with LF line endings and without a byte order mark. */
+export function toEditorText(text: string): string {
+  const textWithoutMark = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
+  return textWithoutMark.replaceAll('\r\n', '\n')
+}
 
 /** Restores the line endings and byte order mark of the original text. */
 export function restoreFileFormat(editorText: string, originalText: string): string {

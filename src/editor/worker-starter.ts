@@ -20,12 +20,21 @@ export function createTrustedScriptUrl(policyName: string, scriptUrl: string): s
       return url
     },
   }
+  // A browser without Trusted Types needs no policy, so there the rules are called directly.
   const policy = trustedTypes?.createPolicy(policyName, rules) ?? rules
   return policy.createScriptURL(scriptUrl)
 }
 
+interface WorkerScript {
+  /** The name of the script's Trusted Types policy in the page's CSP. */
+  readonly policyName: string
+  readonly scriptUrl: string
+  /** The name under which the browser's developer tools list the worker. */
+  readonly workerName: string
+}
+
 /** Returns a function that starts one specific script as a worker. Call it once per policy. */
-export function createWorkerStarter(policyName: string, scriptUrl: string, name: string): () => Worker {
-  const script = createTrustedScriptUrl(policyName, scriptUrl)
-  return () => new Worker(script, { type: 'module', name })
+export function createWorkerStarter({ policyName, scriptUrl, workerName }: WorkerScript): () => Worker {
+  const trustedUrl = createTrustedScriptUrl(policyName, scriptUrl)
+  return () => new Worker(trustedUrl, { type: 'module', name: workerName })
 }

@@ -9,46 +9,59 @@ export const languages: readonly { readonly id: LanguageId; readonly name: strin
 ]
 
 /**
- * Translations come in three bundles: for the page itself, for messages about a configuration, and for the
- * diagnosis of errors.
+ * The translations of a language come in three bundles, so that the first paint does not wait for all of
+ * them.
  */
 interface TranslationBundles {
-  readonly page: Translations
-  readonly rest: () => Promise<Translations>
-  readonly diagnosis: () => Promise<Translations>
+  /** The frame of the page, the steps and the form. */
+  readonly firstPaintBundle: Translations
+  /** Loads everything else but the diagnosis, such as the texts of rules and help. */
+  readonly loadRemainingBundle: () => Promise<Translations>
+  readonly loadDiagnosisBundle: () => Promise<Translations>
 }
 
-const loadNothing = (): Promise<Translations> => Promise.resolve({})
+const loadEmptyBundle = (): Promise<Translations> => Promise.resolve({})
 
-/** English needs no translations, because messages are written in it. */
-const loaders: Readonly<Record<LanguageId, () => Promise<TranslationBundles>>> = {
-  en: () => Promise.resolve({ page: {}, rest: loadNothing, diagnosis: loadNothing }),
+/** English needs no translations, because the texts in the code are written in it. */
+const englishBundles: TranslationBundles = {
+  firstPaintBundle: {},
+  loadRemainingBundle: loadEmptyBundle,
+  loadDiagnosisBundle: loadEmptyBundle,
+}
+
+const bundleLoadersByLanguage: Readonly<Record<LanguageId, () => Promise<TranslationBundles>>> = {
+  en: () => Promise.resolve(englishBundles),
   de: () => import('./de/index.ts'),
 }
 
-let remainingMessagesLoaded: Promise<void> = Promise.resolve()
+let remainingBundlePromise: Promise<void> = Promise.resolve()
 
 /**
- * Switches to a language once the messages for the first screen are loaded; the rest follows. Call it before
- * the first message.
+ * Switches to a language as soon as the translations for the first paint are loaded, and loads the remaining
+ * ones in the background. Call it before any text is translated.
  */
 export async function loadInitialMessages(id: LanguageId): Promise<void> {
-  const { page, rest } = await loaders[id]()
-  setLanguage({ id, translations: page })
-  remainingMessagesLoaded = rest().then((remainingMessages) =>
-    setLanguage({ id, translations: { ...page, ...remainingMessages } }),
+  const { firstPaintBundle, loadRemainingBundle } = await bundleLoadersByLanguage[id]()
+  setLanguage({ id, translations: firstPaintBundle })
+  remainingBundlePromise = loadRemainingBundle().then((remainingBundle) =>
+    setLanguage({ id, translations: { ...firstPaintBundle, ...remainingBundle } }),
   )
 }
 
-/** Resolves when the remaining messages of the language are loaded; rejects if they cannot be loaded. */
-export const waitForLocale = (): Promise<void> => remainingMessagesLoaded
+/**
+ * Resolves when the remaining translations of the language are loaded, and rejects if they cannot be loaded.
+ */
+export const waitForLocale = (): Promise<void> => remainingBundlePromise
 
-/** Loads the translations of a diagnosis, before its first message. */
+/** Adds the translations for the diagnosis of errors. Call it before a diagnosis is made. */
 export async function loadDiagnosisMessages(): Promise<void> {
-  await remainingMessagesLoaded
-  const { diagnosis } = await loaders[getLanguageId()]()
-  addTranslations(await diagnosis())
+  await remainingBundlePromise
+  const { loadDiagnosisBundle } = await bundleLoadersByLanguage[getLanguageId()]()
+  addTranslations(await loadDiagnosisBundle())
 }
 
-/** Switches to a language and waits for all of its messages. For workers. */
+/**
+ * Switches to a language and waits for all translations but those of the diagnosis. Workers use this, as they
+ * paint nothing.
+ */
 export const loadLocale = (id: LanguageId): Promise<void> => loadInitialMessages(id).then(waitForLocale)

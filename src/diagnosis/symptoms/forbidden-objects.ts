@@ -1,12 +1,54 @@
+import { installerAndClientSources, syncedPodMentionPattern } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when the host cluster forbids an object, or has no place for it. A
-// symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD, each
+// with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
+// virtual cluster. The user fills in PROJECT.
 
 /**
- * Source: the sources of Kubernetes and Argo CD.
+ * Matches a user in quotes, except the control plane (`vc-NAME`) and clients without a login, which do not
+ * install the chart.
+ */
+const installingUserPattern = /"(?!system:serviceaccount:[^:"]+:vc-|system:anonymous)[^"]+"/
+
+const rbacVerbs = ['get', 'list', 'create', 'patch', 'update', 'delete', 'watch']
+
+/** The resources that an installation of the chart needs to access. */
+const installedResources = [
+  'clusterroles',
+  'clusterrolebindings',
+  'namespaces',
+  'roles',
+  'rolebindings',
+  'statefulsets',
+  'secrets',
+  'services',
+  'serviceaccounts',
+  'resourcequotas',
+  'limitranges',
+  'networkpolicies',
+]
+
+/** Matches `is forbidden: User "alice" cannot create resource "clusterroles"`. */
+const installationForbiddenPattern = new RegExp(
+  `is forbidden: User ${installingUserPattern.source} cannot (${rbacVerbs.join('|')}) resource "(${installedResources.join('|')})"`,
+)
+
+/**
+ * Matches `cannot list resource "secrets" in API group "" at the cluster
+ * scope`, except for resources such as `clusterroles`, which have no namespace.
+ */
+const listInAllNamespacesPattern =
+  /cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/
+
+/** Match an API group of Kubernetes itself, which no CRD provides: `in version "policy/v1beta1"`. */
+const builtInApiGroupPatterns = [
+  /in version "(?:apps|autoscaling|batch|extensions|policy)\//,
+  /in version "(?:admissionregistration|apiextensions|certificates|discovery|flowcontrol\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage)\.k8s\.io\//,
+]
+
+/**
+ * Source: the code of Kubernetes and Argo CD.
  * @checked 2026-12-23
  */
 export const forbiddenObjectSymptoms: readonly Symptom[] = [
@@ -75,7 +117,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       {
         title: 'A workload needs a user ID outside the allowed range',
         appliesToRoles: ['workload', 'coredns'],
-        supportingPatterns: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
+        supportingPatterns: [syncedPodMentionPattern],
         checkCommand: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
         outputIfConfirmed: 'The event names a synced pod.',
         steps: [
@@ -92,17 +134,13 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
     precedenceGroup: 'admission',
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [
-      /is forbidden: User "(?!system:serviceaccount:[^:"]+:vc-|system:anonymous)[^"]+" cannot (get|list|create|patch|update|delete|watch) resource "(clusterroles|clusterrolebindings|namespaces|roles|rolebindings|statefulsets|secrets|services|serviceaccounts|resourcequotas|limitranges|networkpolicies)"/,
-    ],
+    patterns: [installationForbiddenPattern],
     meaning: 'This account lacks a right in the cluster.',
     causes: [
       {
         title: 'The account may not read this across all namespaces',
         excludingPatterns: [/cannot (?:create|get|patch|update|delete) resource|in the namespace "/],
-        supportingPatterns: [
-          /cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/,
-        ],
+        supportingPatterns: [listInAllNamespacesPattern],
         checkCommand: 'kubectl get clusterrolebindings --output=wide',
       },
       {
@@ -194,11 +232,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The Kubernetes version of the cluster does not serve this API version',
-        // Groups of Kubernetes itself, which no CRD provides.
-        supportingPatterns: [
-          /in version "(?:apps|autoscaling|batch|extensions|policy)\//,
-          /in version "(?:admissionregistration|apiextensions|certificates|discovery|flowcontrol\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage)\.k8s\.io\//,
-        ],
+        supportingPatterns: builtInApiGroupPatterns,
         checkCommand: 'kubectl get apiservices',
         outputIfConfirmed: 'The list lacks the API version of the message, or the kind was removed from it.',
         steps: [{ text: 'Use a version of the chart or manifest that supports this Kubernetes version.' }],
@@ -209,7 +243,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   {
     id: 'namespace-terminating',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/because it is being terminated|namespace \S+ is being terminated/],
@@ -246,11 +280,11 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: API server.
+  // Source: the code of the API server.
   {
     id: 'namespace-missing',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/namespaces "[^"]+" not found/],

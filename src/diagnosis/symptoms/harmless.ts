@@ -1,8 +1,16 @@
 import type { Symptom } from './symptom.ts'
 
+// Log lines that look like faults, but need no action. Each is recognised by its `patterns`, and has a
+// `meaning` that explains it to the user.
+
+/** Matches `Failed writing /root/.kube` and `Failed to create /root/.kube`. */
+const rootKubeconfigFailurePattern = /Fail(ed|ed to) (writing|create) \/root\/\.kube/
+
+/** A start usually takes up to 2 minutes. Retries that go on for this long count as a fault. */
+const maxHarmlessRetrySeconds = 300
+
 /**
- * Log lines that look like faults, but need no action. Each is recognised by its `patterns`, and `means`
- * explains it. Source: the sources and issues of vCluster.
+ * Source: the code and issue tracker of vCluster.
  * @checked 2026-12-23
  */
 export const harmlessSymptoms: readonly Symptom[] = [
@@ -20,7 +28,7 @@ export const harmlessSymptoms: readonly Symptom[] = [
     patterns: [/addrConn\.createTransport failed to connect.*operation was canceled/],
     meaning: 'The first connection to etcd was replaced by the next one.',
   },
-  // Source: etcd 3.6, run.
+  // Source: observed when running etcd 3.6.
   {
     id: 'harmless-etcd-notes',
     precedenceGroup: 'harmless',
@@ -51,7 +59,7 @@ export const harmlessSymptoms: readonly Symptom[] = [
   {
     id: 'harmless-root-kubeconfig',
     precedenceGroup: 'harmless',
-    patterns: [/Fail(ed|ed to) (writing|create) \/root\/\.kube/],
+    patterns: [rootKubeconfigFailurePattern],
     meaning: 'Without root, the control plane cannot write a file that nothing needs.',
   },
   // Source: pkg/setup/controller_context.go.
@@ -69,10 +77,10 @@ export const harmlessSymptoms: readonly Symptom[] = [
       /default ServiceAccount is not available yet/,
       /error while targeting the api on localhost/,
     ],
-    escalation: { seconds: 300, id: 'apiserver-not-up' },
+    escalation: { seconds: maxHarmlessRetrySeconds, id: 'apiserver-not-up' },
     meaning: 'The control plane is waiting for its API server. This is normal in the first 2 minutes.',
   },
-  // Source: pv_controller.go.
+  // Source: pv_controller.go in Kubernetes.
   {
     id: 'harmless-wait-consumer',
     precedenceGroup: 'harmless',

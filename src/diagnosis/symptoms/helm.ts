@@ -1,16 +1,24 @@
+import { installerAndClientSources } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
+import { applyValuesCommandMarker } from './commands.ts'
 
-// The known error messages that appear when Helm fails because of a chart, a release or the ownership of an
-// object. A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command
-// and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster.
-// `symptom.ts` explains all fields.
+// The known messages that appear when Helm fails because of a chart, a release or the ownership of an object,
+// each with its possible causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name,
+// namespace and chart version of the virtual cluster, and `$OBJECT` by the object in the message. The user
+// fills in REVISION.
+
+/** Matches the status of a locked release in the output of `helm history`. */
+const pendingRevisionPattern = /pending-(?:install|upgrade|rollback)/
+
+/** Matches the columns STATUS and CHART of `helm list`: `failed  vcluster-0.36.1`. */
+const failedReleaseRowPattern = /\bfailed\s+vcluster-v?\d/
 
 /**
- * Source: the sources of Helm and Flux.
+ * Source: the code of Helm and Flux.
  * @checked 2026-12-23
  */
 export const helmSymptoms: readonly Symptom[] = [
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'foreign-object',
     precedenceGroup: 'input',
@@ -42,7 +50,7 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'helm-operation-pending',
     precedenceGroup: 'input',
@@ -52,7 +60,7 @@ export const helmSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Helm was stopped during an upgrade',
-        patternRequiredForChanges: 'pending-(?:install|upgrade|rollback)',
+        patternRequiredForChanges: pendingRevisionPattern.source,
         checkCommand: 'helm history $VC --namespace=$NS',
         outputIfConfirmed: 'The last revision is pending-upgrade, pending-install or pending-rollback.',
         warningText: 'Do not remove the release: this can delete the volume with all data.',
@@ -62,12 +70,12 @@ export const helmSymptoms: readonly Symptom[] = [
             text: 'Return to the last deployed revision in that list.',
             commands: ['helm rollback $VC REVISION --namespace=$NS'],
           },
-          { text: 'Run the upgrade again.', commands: ['apply'] },
+          { text: 'Run the upgrade again.', commands: [applyValuesCommandMarker] },
         ],
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'chart-repository-unreachable',
     precedenceGroup: 'input',
@@ -90,7 +98,7 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'chart-version-missing',
     precedenceGroup: 'input',
@@ -141,7 +149,7 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'no-deployed-release',
     precedenceGroup: 'input',
@@ -165,11 +173,11 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'release-name-in-use',
     precedenceGroup: 'input',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     patterns: [/cannot re-?use a name that is still in use/],
     meaning: 'A release with this name exists in the namespace.',
@@ -204,7 +212,8 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster pkg/lifecycle/lifecycle.go; Helm 4, run after such a patch.
+  // Source: `vcluster pause` patches the replicas (pkg/lifecycle/lifecycle.go). We observed the message when
+  // running Helm 4 after such a patch.
   {
     id: 'fields-of-another-tool',
     precedenceGroup: 'admission',
@@ -228,12 +237,12 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'release-failed',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [/\bfailed\s+vcluster-v?\d/, /^STATUS: failed/m],
+    patterns: [failedReleaseRowPattern, /^STATUS: failed/m],
     meaning: 'The last Helm operation failed. Its own error names the reason.',
     causes: [
       {

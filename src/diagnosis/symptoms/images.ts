@@ -1,12 +1,50 @@
+import { syncedPodMentionPattern } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
+import { combineAlternatives } from '../regexp-parts.ts'
 
-// The known error messages that appear when a node cannot pull or run an image.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a node cannot pull or run an image, each with its possible causes and
+// their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD` by
+// the affected pod. A cause for the role `other` is about pods that do not belong to vCluster.
+
+/** Matches the start of a failed pull, such as `pull image "nginx:1"`, and the text up to its reason. */
+const pullFailureStartPattern = /pull(?:ing| and unpack)? image "[^"]+".{0,900}/
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches an event about a pull, such as `Back-off pulling image "ghcr.io/`, up to some point in the name of
+ * the image.
+ */
+const pulledImageStartPattern = /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}/
+
+/** Matches the mention of a pod or image of CoreDNS. */
+const corednsMentionPattern = combineAlternatives(
+  [
+    /^ *\S*coredns\S* +0\//, // a row of `kubectl get pods`: `coredns-5d9c  0/1`
+    /(?:pods?[ /]"?|^Name: +)\S*coredns/, // `pod/coredns-5d9c`, or the top of `kubectl describe`
+    /image "[^"]*coredns/, // `image "coredns/coredns:1.11.3"`
+  ],
+  'm',
+)
+
+/** Matches the host of a registry at the start of an image: `registry.example.com:5000/`. */
+const registryHostPattern = /[\w-]+(?:\.[\w-]+)+(?::\d+)?\//
+
+/**
+ * Match the message of the kubelet and that of containerd about an image that is not in one of the listed
+ * public registries.
+ */
+const privateRegistryPatterns = [
+  joinPatterns(
+    /Failed to pull image "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io|public\.ecr\.aws|mcr\.)/,
+    registryHostPattern,
+  ),
+  joinPatterns(/resolve reference "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io)/, registryHostPattern),
+]
+
+/** Matches an image from another registry than Docker Hub: `image "ghcr.io/`. */
+const imageOutsideDockerHubPattern = /image "(?!docker\.io)[\w-]+\.[\w.:-]+\//
+
+/**
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const imageSymptoms: readonly Symptom[] = [
@@ -16,7 +54,10 @@ export const imageSymptoms: readonly Symptom[] = [
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
-      /pull(?:ing| and unpack)? image "[^"]+".{0,900}(401 Unauthorized|403 Forbidden|pull access denied|no basic auth credentials|unauthorized|denied: )/,
+      joinPatterns(
+        pullFailureStartPattern,
+        /(401 Unauthorized|403 Forbidden|pull access denied|no basic auth credentials|unauthorized|denied: )/,
+      ),
       /failed to authorize: failed to fetch (anonymous|oauth) token.{0,900}\b40[13]\b/,
     ],
     meaning: 'The registry requires a login, or rejects it.',
@@ -54,10 +95,7 @@ export const imageSymptoms: readonly Symptom[] = [
       {
         title: 'Workloads have no pull secret',
         appliesToRoles: ['workload', 'coredns', 'other'],
-        supportingPatterns: [
-          /(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m,
-          /^ *\S*coredns\S* +0\/|(?:pods?[ /]"?|^Name: +)\S*coredns|image "[^"]*coredns/m,
-        ],
+        supportingPatterns: [syncedPodMentionPattern, corednsMentionPattern],
         relatedSettings: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
         lintRuleId: 'pull-secrets',
         checkCommand: 'kubectl get serviceaccount/vc-workload-$VC --output=yaml --namespace=$NS',
@@ -77,7 +115,10 @@ export const imageSymptoms: readonly Symptom[] = [
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
-      /pull(?:ing| and unpack)? image "[^"]+".{0,900}(: not found|manifest unknown|manifest for \S+ not found|name unknown)/,
+      joinPatterns(
+        pullFailureStartPattern,
+        /(: not found|manifest unknown|manifest for \S+ not found|name unknown)/,
+      ),
       /failed to resolve (?:reference "[^"]+"|image): \S+: not found/,
     ],
     meaning: 'The registry has no image with this name and tag.',
@@ -91,9 +132,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The image tag does not exist',
-        supportingPatterns: [
-          /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}(?:loft-sh\/vcluster|\/etcd:)/,
-        ],
+        supportingPatterns: [joinPatterns(pulledImageStartPattern, /(?:loft-sh\/vcluster|\/etcd:)/)],
         requiredValues: [['controlPlane.statefulSet.image.tag', 'set']],
         lintRuleId: 'image-tag-v',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
@@ -107,9 +146,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'This Kubernetes version has no image',
-        supportingPatterns: [
-          /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}loft-sh\/kubernetes/,
-        ],
+        supportingPatterns: [joinPatterns(pulledImageStartPattern, /loft-sh\/kubernetes/)],
         requiredValues: [['controlPlane.distro.k8s.image.tag', 'set']],
         lintRuleId: 'k8s-tag-format',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
@@ -123,10 +160,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Your own registry or mirror lacks this image',
-        supportingPatterns: [
-          /Failed to pull image "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io|public\.ecr\.aws|mcr\.)[\w-]+(?:\.[\w-]+)+(?::\d+)?\//,
-          /resolve reference "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io)[\w-]+(?:\.[\w-]+)+(?::\d+)?\//,
-        ],
+        supportingPatterns: privateRegistryPatterns,
         extraScoreIfSupported: 2,
         requiredValues: [['controlPlane.advanced.defaultImageRegistry', 'set']],
         lintRuleId: 'registry-flatten',
@@ -147,13 +181,16 @@ export const imageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'image-network',
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
-      /pull(?:ing| and unpack)? image "[^"]+".{0,900}(dial tcp|i\/o timeout|no such host|connection refused|TLS handshake timeout|Client\.Timeout|x509)/,
+      joinPatterns(
+        pullFailureStartPattern,
+        /(dial tcp|i\/o timeout|no such host|connection refused|TLS handshake timeout|Client\.Timeout|x509)/,
+      ),
     ],
     meaning: 'The node cannot reach the registry.',
     causes: [
@@ -180,27 +217,27 @@ export const imageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'image-rate-limit',
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
       /toomanyrequests|pull rate limit/,
-      /pull(?:ing| and unpack)? image "[^"]+".{0,900}429 Too Many Requests/,
+      joinPatterns(pullFailureStartPattern, /429 Too Many Requests/),
     ],
     meaning: 'The registry rejects further downloads for now.',
     causes: [
       {
         title: 'Too many pods pull from Docker Hub without a login',
-        excludingPatterns: [/image "(?!docker\.io)[\w-]+\.[\w.:-]+\//],
+        excludingPatterns: [imageOutsideDockerHubPattern],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The event contains "toomanyrequests".',
         steps: [{ text: 'Use a registry mirror or a pull secret. The kubelet tries again automatically.' }],
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'image-platform',
     precedenceGroup: 'container',
@@ -269,7 +306,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'image-pull',
     precedenceGroup: 'consequence',
@@ -281,3 +318,8 @@ export const imageSymptoms: readonly Symptom[] = [
     ],
   },
 ]
+
+/** Turns `/a/` and `/b/` into `/ab/`. */
+function joinPatterns(startPattern: RegExp, endPattern: RegExp): RegExp {
+  return new RegExp(startPattern.source + endPattern.source)
+}

@@ -33,8 +33,8 @@ import { volumeSymptoms } from './volumes.ts'
 import { webhookSymptoms } from './webhooks.ts'
 
 /**
- * All symptoms: the known error messages and states that the diagnosis recognises. If several match, the
- * stage and the longest match decide between them. The order of this list only breaks ties.
+ * All symptoms: the known error messages and states that the diagnosis recognises. If several match, their
+ * `precedenceGroup` and the length of the match decide between them. The order of this list only breaks ties.
  */
 export const symptoms: readonly Symptom[] = [
   ...valuesSymptoms,

@@ -1,12 +1,15 @@
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when a tool such as Argo CD, Flux or Helm installs a virtual cluster
-// and waits for it. A symptom is recognised by its `patterns`, and each of its `causes` has a read-only
-// `check` command and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the
-// virtual cluster. `symptom.ts` explains all fields.
+// The known messages that appear when a tool such as Argo CD, Flux or Helm installs a virtual cluster and
+// waits for it, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
+// namespace of the virtual cluster, and `$POD` by the affected pod. The user fills in APPLICATION. The
+// precedence group `admission` covers refusals by Argo CD as well as those by Kubernetes.
+
+/** Matches a line of the Argo CD CLI: its name, or a fatal error in one of its log formats. */
+const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/
 
 /**
- * Source: the sources and issues of Argo CD, Flux, Helm, Cluster API and vCluster.
+ * Source: the code and issue trackers of Argo CD, Flux, Helm, Cluster API and vCluster.
  * @checked 2026-12-23
  */
 export const installerSymptoms: readonly Symptom[] = [
@@ -148,7 +151,7 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source of the next five: Argo CD 3.4.
+  // Source: Argo CD 3.4.
   {
     id: 'argocd-invalid-spec',
     precedenceGroup: 'admission',
@@ -169,6 +172,7 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: Argo CD 3.4.
   {
     id: 'argocd-requires-pruning',
     precedenceGroup: 'admission',
@@ -184,6 +188,7 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: Argo CD 3.4.
   {
     id: 'argocd-operation-running',
     precedenceGroup: 'admission',
@@ -198,12 +203,13 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: Argo CD 3.4.
   {
     id: 'argocd-permission-denied',
     precedenceGroup: 'admission',
     occursInAnyCluster: true,
     patterns: [/code = PermissionDenied desc = permission denied/],
-    requiredContextPattern: /argocd|"level":"fatal"|FATA\[|level=fatal/,
+    requiredContextPattern: argoCdCliLinePattern,
     meaning: 'Argo CD gives this answer for an Application that does not exist, or that you may not use.',
     causes: [
       {
@@ -217,6 +223,7 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: Argo CD 3.4.
   {
     id: 'argocd-out-of-sync',
     precedenceGroup: 'consequence',
@@ -269,7 +276,7 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm.
+  // Source: the code of Helm.
   {
     id: 'helm-wait-timeout',
     precedenceGroup: 'waiting',

@@ -1,12 +1,21 @@
+import { installerAndClientSources } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
+import { applyValuesCommandMarker } from './commands.ts'
 
-// The known error messages that appear when the host cluster rejects an object or a change as invalid. A
-// symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when the host cluster rejects an object or a change as invalid, each with
+// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
+// cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
+// values. The user fills in JOB.
 
 /**
- * Source: the sources of Kubernetes.
+ * Matches the event of a StatefulSet or Deployment that cannot create its pod:
+ * `Error creating: Pod "dev-0" is invalid`. Kubernetes has accepted the pod template, so the invalid part was
+ * added to the pod later.
+ */
+const invalidPodOfValidTemplatePattern = /(?:failed error|Error creating): Pod "[^"]+" is invalid/
+
+/**
+ * Source: the code of Kubernetes.
  * @checked 2026-12-23
  */
 export const invalidObjectSymptoms: readonly Symptom[] = [
@@ -14,7 +23,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   {
     id: 'statefulset-immutable',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     patterns: [/updates to statefulset spec for fields other than/],
     meaning:
@@ -45,7 +54,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
             text: 'Delete only the StatefulSet object. Its pods and volumes stay.',
             commands: ['kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS'],
           },
-          { text: 'Upgrade again, which recreates the StatefulSet.', commands: ['apply'] },
+          { text: 'Upgrade again, which recreates the StatefulSet.', commands: [applyValuesCommandMarker] },
         ],
       },
       {
@@ -66,7 +75,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
             text: 'Restore the old value, or delete only the StatefulSet object. Its pods and volumes stay.',
             commands: ['kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS'],
           },
-          { text: 'Upgrade again.', commands: ['apply'] },
+          { text: 'Upgrade again.', commands: [applyValuesCommandMarker] },
         ],
       },
       {
@@ -93,7 +102,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   {
     id: 'claim-immutable',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     patterns: [/spec is immutable after creation except resources\.requests/],
     meaning: 'Kubernetes cannot change the storage class or access mode of an existing volume claim.',
@@ -268,7 +277,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   {
     id: 'invalid-quantity',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/quantities must match the regular expression/],
@@ -289,7 +298,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: API server.
+  // Source: the code of the API server.
   {
     id: 'label-not-text',
     precedenceGroup: 'admission',
@@ -357,7 +366,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   {
     id: 'request-over-limit',
     precedenceGroup: 'admission',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/must be less than or equal to (cpu|memory|ephemeral-storage) limit/],
@@ -373,8 +382,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A LimitRange adds a default limit that is below the request',
-        // The StatefulSet or Deployment was valid, so the limit is not its own.
-        supportingPatterns: [/(?:failed error|Error creating): Pod "[^"]+" is invalid/],
+        supportingPatterns: [invalidPodOfValidTemplatePattern],
         relatedSettings: ['controlPlane.statefulSet.resources.limits'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: '"Default Limit" is below the request in the message.',

@@ -1,17 +1,29 @@
 import { standaloneCauses } from './standalone.ts'
+import { vclusterAndOtherRoles } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when a node fails, or lacks something that a pod needs. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when a node fails, or lacks something that a pod needs, each with its
+// possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster, and `$POD` and
+// `$NODE` by the affected pod and its node.
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches the status `Evicted`, but not in a line with "Evicted pod", which is the symptom
+ * `evicted-by-autoscaler`.
+ */
+const evictedByKubeletPattern = /\bEvicted\b(?! pod\b|.{0,300} Evicted pod\b)/
+
+/** Matches a row of `kubectl get pods`: `dev-0  1/1  Terminating`. */
+const terminatingPodRowPattern = /^ *(?:pod\/)?\S+\s+\d+\/\d+\s+Terminating\b/m
+
+/** Matches the name of the inotify limit, or a line with only its low default value, 128. */
+const inotifyLimitOutputPattern = /max_user_instances|^128$/
+
+/**
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const nodeSymptoms: readonly Symptom[] = [
-  // Source: node lifecycle.
+  // Source: the node lifecycle controller of Kubernetes.
   {
     id: 'node-not-ready',
     precedenceGroup: 'node',
@@ -53,7 +65,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The disk of the node is almost full',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl describe nodes',
         outputIfConfirmed: 'DiskPressure is True.',
         steps: [
@@ -90,10 +102,12 @@ export const nodeSymptoms: readonly Symptom[] = [
       /(ephemeral|[Ee]mptyDir).*usage exceeds/,
       /exceeded its local ephemeral storage limit/,
       /Usage of EmptyDir volume "[^"]+" exceeds the limit/,
-      /\bEvicted\b(?! pod\b|.{0,300} Evicted pod\b)/,
+      evictedByKubeletPattern,
     ],
     meaning: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
     causes: [
+      // The first two causes are the same fault. Only for the control plane and etcd, the repair is in the
+      // values.
       {
         title: 'The node has too little disk or memory',
         appliesToRoles: ['other', 'workload', 'coredns'],
@@ -140,7 +154,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Many containers share one machine',
-        patternRequiredForChanges: 'max_user_instances|^128$',
+        patternRequiredForChanges: inotifyLimitOutputPattern.source,
         checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances',
         outputIfConfirmed: 'On the node, the answer is 128.',
         steps: [
@@ -155,7 +169,7 @@ export const nodeSymptoms: readonly Symptom[] = [
       standaloneCauses.fewWatchers,
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'no-pod-network',
     precedenceGroup: 'container',
@@ -203,7 +217,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The runtime is not installed on this node',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl get runtimeclass',
         outputIfConfirmed: 'HANDLER has the name in the message.',
         steps: [{ text: 'Run the pod on nodes that have this runtime, or use another runtime class.' }],
@@ -246,7 +260,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     id: 'pod-terminating',
     precedenceGroup: 'consequence',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:pod\/)?\S+\s+\d+\/\d+\s+Terminating\b/m],
+    patterns: [terminatingPodRowPattern],
     meaning: 'The pod is being deleted and has not stopped yet.',
     causes: [
       {

@@ -1,18 +1,30 @@
 import { wrapInVclusterConnect } from './commands.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a function fails while the virtual cluster runs. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when a feature of a running virtual cluster fails, such as joining a node,
+// metrics or `kubectl exec`, each with its possible causes and their repair. `$VC` and `$NS` are replaced by
+// the name and namespace of the virtual cluster. The user fills in other words in capitals, such as ADDRESS.
+// A cause for the role `other` is about objects that do not belong to vCluster.
+
+const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
 const connectWithoutNodePortStep: RepairStep = {
   text: 'Connect without the NodePort.',
-  commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+  commands: [connectCommand],
 }
 
 /**
- * Source: the sources, issues and manuals of vCluster and Kubernetes.
+ * Matches `unable to get metrics for resource cpu`, unless the line goes on with another reason than a
+ * missing metrics API.
+ */
+const autoscalerLacksMetricsPattern =
+  /unable to get metrics for resource (cpu|memory)(?!.{0,300}(?:forbidden|Unauthorized|x509|missing request))/
+
+/** Matches the reasons for which `kubectl get apiservice` shows an API as not available. */
+const unavailableApiServicePattern = /ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck/
+
+/**
+ * Source: the code, issue trackers and manuals of vCluster and Kubernetes.
  * @checked 2026-12-23
  */
 export const operationSymptoms: readonly Symptom[] = [
@@ -53,6 +65,8 @@ export const operationSymptoms: readonly Symptom[] = [
   {
     id: 'old-service-address',
     precedenceGroup: 'container',
+    // No single line shows this. The diagnosis compares the address in a failed call with that of the
+    // Service.
     patterns: [],
     meaning:
       'Pods call an old address of the virtual cluster. They got it when they were created, and the Service has another one since a restore.',
@@ -122,8 +136,7 @@ export const operationSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster issue 1163.
-  // Source: Kubernetes pkg/controller/namespace/deletion.
+  // Source: vcluster issue 1163; Kubernetes pkg/controller/namespace/deletion.
   {
     id: 'namespace-stuck',
     precedenceGroup: 'operation',
@@ -133,7 +146,7 @@ export const operationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The server behind an API service is gone or does not answer',
-        patternRequiredForChanges: 'ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck',
+        patternRequiredForChanges: unavailableApiServicePattern.source,
         checkCommand: wrapInVclusterConnect('kubectl get apiservice'),
         outputIfConfirmed: 'AVAILABLE is False, often for metrics.k8s.io.',
         warningText: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',
@@ -153,7 +166,7 @@ export const operationSymptoms: readonly Symptom[] = [
     mayComeFromEitherApiServer: true,
     patterns: [
       /Metrics API not available/,
-      /unable to get metrics for resource (cpu|memory)(?!.{0,300}(?:forbidden|Unauthorized|x509|missing request))/,
+      autoscalerLacksMetricsPattern,
       /https:\/\/localhost:9001\/apis\/metrics\.k8s\.io/,
       /unable to retrieve the complete list of server APIs: metrics\.k8s\.io/,
     ],
@@ -226,6 +239,8 @@ export const operationSymptoms: readonly Symptom[] = [
   },
   // Source: vcluster issues 259, 1590; vcluster-docs troubleshoot/kubectl-port-forward-ingress-issues.
   {
+    // The ID refers to the upgrade of an HTTP connection to a stream such as WebSocket, not to that of a
+    // chart.
     id: 'no-upgrade',
     precedenceGroup: 'client',
     occursInAnyCluster: true,
@@ -241,7 +256,7 @@ export const operationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Use vcluster connect for these commands, or a load balancer that forwards TCP.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
@@ -262,7 +277,7 @@ export const operationSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: Kubernetes.
+  // Source: the code of Kubernetes.
   {
     id: 'kubelet-unreachable',
     precedenceGroup: 'client',
@@ -283,6 +298,7 @@ export const operationSymptoms: readonly Symptom[] = [
   {
     id: 'old-nodes',
     precedenceGroup: 'client',
+    // No message shows this. It is the answer when the user picks "Old nodes are still listed" from a list.
     patterns: [],
     meaning: 'Nodes that no longer match the selector stay visible in the virtual cluster.',
     causes: [
@@ -301,7 +317,7 @@ export const operationSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: API server.
+  // Source: the code of the API server.
   {
     id: 'too-many-requests',
     precedenceGroup: 'client',

@@ -1,10 +1,45 @@
 import { wrapInVclusterConnect } from './commands.ts'
+import { syncedPodMentionPattern, vclusterAndOtherRoles } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
-// The known error messages that appear when the scheduler finds no node for a pod.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when the scheduler finds no node for a pod, each with its possible causes
+// and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
+// by the affected pod.
+
+/** Match a Deployment in the middle of a rolling update. */
+const unfinishedRolloutPatterns = [
+  // In `kubectl describe`, an old ReplicaSet still has pods:
+  // `OldReplicaSets:  dev-5d9c (3/3 replicas created)`.
+  /^OldReplicaSets: +\S+ \([1-9]/m,
+  // In `kubectl get`, all replicas are ready and available, but only one is up to date: `dev  3/3  1  3  5d`.
+  /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m,
+]
+
+/**
+ * Matches `node(s) were unschedulable` and `node(s) had untolerated taint`, except for the taint of a node
+ * role.
+ */
+const cordonedOrTaintedPattern = /node\(s\) (?:were unschedulable|had untolerated taint(?! \{node-role))/
+
+/**
+ * Matches `had untolerated taint {gpu: true}`, but not the usual taint of the host cluster's control plane.
+ */
+const taintedWorkerPattern = /had untolerated taint(?! \{node-role\.kubernetes\.io\/(?:control-plane|master))/
+
+/** Matches `0/3 nodes are available: 3 node(s) had untolerated taint`, with the same number twice. */
+const allNodesTaintedPattern = /0\/(\d+) nodes are available: \1 node\(s\) had untolerated taint/
+
+/**
+ * Matches a taint that Kubernetes sets for a problem, such as `{node.kubernetes.io/unreachable`, but not that
+ * of a cordoned node.
+ */
+const nodeProblemTaintPattern = /(?:\{|Taints: +)node\.kubernetes\.io\/(?!unschedulable)/
+
+/** Matches a row of `kubectl get pods`, with or without a namespace: `dev-0  0/1  Pending`. */
+const pendingPodRowPattern = /^ *(?:\S+\s+)?\S+\s+0\/\d+\s+Pending\b/m
+
+/** Matches the end of `kubectl describe pod` if the tolerations are followed by `Events: <none>`. */
+const podWithoutEventsPattern = /^Tolerations:.*\n(?: .*\n){0,20}Events: +<none>/m
 
 const cordonedNodeCause: Cause = {
   title: 'A node that could take the pod may be cordoned for maintenance',
@@ -15,11 +50,11 @@ const cordonedNodeCause: Cause = {
 }
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const schedulingSymptoms: readonly Symptom[] = [
-  // Source: interpodaffinity.
+  // Source: the scheduler plugin `interpodaffinity`.
   {
     id: 'anti-affinity',
     precedenceGroup: 'scheduling',
@@ -47,10 +82,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A rolling update needs one more node',
-        supportingPatterns: [
-          /^OldReplicaSets: +\S+ \([1-9]/m,
-          /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m,
-        ],
+        supportingPatterns: unfinishedRolloutPatterns,
         lintRuleId: 'antiaffinity-surge-deadlock',
         checkCommand: 'kubectl get deployment --namespace=$NS',
         outputIfConfirmed: 'UP-TO-DATE is less than the number of replicas.',
@@ -59,7 +91,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       cordonedNodeCause,
     ],
   },
-  // Source: interpodaffinity.
+  // Source: the scheduler plugin `interpodaffinity`.
   {
     id: 'pod-affinity',
     precedenceGroup: 'scheduling',
@@ -76,7 +108,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/scheduler noderesources.
+  // Source: the scheduler plugin `noderesources`.
   {
     id: 'no-resources',
     precedenceGroup: 'scheduling',
@@ -112,7 +144,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/scheduler nodeports.
+  // Source: the scheduler plugin `nodeports`.
   {
     id: 'host-port-taken',
     precedenceGroup: 'scheduling',
@@ -122,7 +154,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Another pod uses the same host port',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand:
           'kubectl get pods --all-namespaces --output=custom-columns=NAME:.metadata.name,ON:.spec.nodeName,PORTS:.spec.containers[*].ports[*].hostPort',
         outputIfConfirmed: 'Every node runs a pod with this port.',
@@ -134,7 +166,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/scheduler noderesources.
+  // Source: the scheduler plugin `noderesources`.
   {
     id: 'too-many-pods',
     precedenceGroup: 'scheduling',
@@ -144,14 +176,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The nodes are full: they have reached their limit of pods',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl describe nodes',
         outputIfConfirmed: '"Non-terminated Pods" equals pods under "Allocatable".',
         steps: [{ text: 'Add a node, or remove workloads that are not needed.' }],
       },
     ],
   },
-  // Source: nodeaffinity.
+  // Source: the scheduler plugin `nodeaffinity`.
   {
     id: 'node-selector',
     precedenceGroup: 'scheduling',
@@ -175,7 +207,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The nodes for workloads are tainted, missing or full',
-        supportingPatterns: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
+        supportingPatterns: [syncedPodMentionPattern],
         appliesToRoles: ['workload', 'coredns'],
         requiredValues: [['sync.fromHost.nodes.selector.labels', 'set']],
         checkCommand: 'kubectl get nodes --show-labels',
@@ -201,7 +233,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The node selector matches no node, or only nodes that are cordoned or have taints',
-        supportingPatterns: [/node\(s\) (?:were unschedulable|had untolerated taint(?! \{node-role))/],
+        supportingPatterns: [cordonedOrTaintedPattern],
         relatedSettings: [
           'controlPlane.statefulSet.scheduling.nodeSelector',
           'controlPlane.statefulSet.scheduling.tolerations',
@@ -222,7 +254,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: nodeunschedulable.
+  // Source: the scheduler plugin `nodeunschedulable`.
   {
     id: 'nodes-cordoned',
     precedenceGroup: 'scheduling',
@@ -239,14 +271,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: tainttoleration.
+  // Source: the scheduler plugin `tainttoleration`.
   {
     id: 'taint',
     precedenceGroup: 'scheduling',
     occursInAnyCluster: true,
     patterns: [
-      /had untolerated taint(?! \{node-role\.kubernetes\.io\/(?:control-plane|master))/,
-      /0\/(\d+) nodes are available: \1 node\(s\) had untolerated taint/,
+      taintedWorkerPattern,
+      allNodesTaintedPattern,
       /had taints? (\{[^}]*\}, )?that the pod didn't tolerate/,
     ],
     meaning: 'The free nodes have taints that this pod does not tolerate.',
@@ -273,7 +305,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A node reports a problem',
-        supportingPatterns: [/(?:\{|Taints: +)node\.kubernetes\.io\/(?!unschedulable)/],
+        supportingPatterns: [nodeProblemTaintPattern],
         checkCommand:
           'kubectl get nodes --output=custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key',
         outputIfConfirmed: 'A taint begins with node.kubernetes.io/, such as disk-pressure or unreachable.',
@@ -310,7 +342,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: podtopologyspread.
+  // Source: the scheduler plugin `podtopologyspread`.
   {
     id: 'spread',
     precedenceGroup: 'scheduling',
@@ -355,7 +387,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
         outputIfConfirmed: 'GATES names the controller, such as Kueue.',
@@ -367,25 +399,25 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'pod-pending',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:\S+\s+)?\S+\s+0\/\d+\s+Pending\b/m],
+    patterns: [pendingPodRowPattern],
     meaning: 'No node has taken the pod yet. Its events show why.',
     causes: [
       {
         title: 'The pod stays Pending',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         warningText: 'Do not delete volume claims: they may hold data.',
       },
       {
         title:
           'The pod stays Pending without events: it waits for its volume, or for a scheduler that does not run',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        supportingPatterns: [/^Tolerations:.*\n(?: .*\n){0,20}Events: +<none>/m],
+        appliesToRoles: vclusterAndOtherRoles,
+        supportingPatterns: [podWithoutEventsPattern],
         warningText: 'Do not delete volume claims: they may hold data.',
         checkCommand: 'kubectl describe pvc --namespace=$NS',
         outputIfConfirmed:

@@ -1,12 +1,14 @@
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when the control plane rejects a setting at startup. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when the control plane rejects a setting at startup, each with its possible
+// causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version
+// of the virtual cluster, and `$SETTING` by the setting that the message is about.
+
+/** Matches the signs that the control plane wrote a message, and not the vCluster CLI. */
+const writtenByControlPlanePattern = /parsing config bytes|"component": "vcluster"/
 
 /**
- * Source: the sources of vCluster.
+ * Source: the code of vCluster.
  * @checked 2026-12-23
  */
 export const settingSymptoms: readonly Symptom[] = [
@@ -14,6 +16,8 @@ export const settingSymptoms: readonly Symptom[] = [
   {
     id: 'config-refused',
     precedenceGroup: 'startup',
+    // This is the fallback for all other messages of vCluster's checks at startup. The diagnosis recognises
+    // them with a separate list of the messages in vCluster's code.
     patterns: [],
     meaning: 'A check at the start rejects the settings, so the control plane exits.',
     causes: [
@@ -60,7 +64,7 @@ export const settingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The vCluster CLI checks the values against its own version',
-        excludingPatterns: [/parsing config bytes|"component": "vcluster"/],
+        excludingPatterns: [writtenByControlPlanePattern],
         isVersionMismatch: true,
         checkCommand: 'vcluster version',
         outputIfConfirmed: 'The version differs from that of the chart.',
@@ -214,6 +218,8 @@ export const settingSymptoms: readonly Symptom[] = [
   {
     id: 'private-nodes-conflict',
     precedenceGroup: 'startup',
+    // The second pattern repeats a case of the first as plain text, which is always tried on wrapped lines
+    // too.
     patterns: [/is (not|only) supported in private nodes mode/, /is not supported in private nodes mode/],
     meaning: 'This setting does not work together with private nodes.',
     causes: [

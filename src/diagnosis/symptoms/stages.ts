@@ -1,9 +1,9 @@
 /**
- * The stages at which a symptom (a known error message or state) can appear in the life of a virtual cluster,
- * in order. If a log shows several symptoms, the one with the earliest stage is taken as the cause of the
- * others.
+ * The groups by which symptoms (known error messages or states) are ranked. If a log shows several symptoms,
+ * the one in the earliest group is taken as the cause of the others. The order roughly follows the start of a
+ * virtual cluster; vague and harmless messages come last.
  */
-const stages = [
+const precedenceGroups = [
   // Helm or the vCluster CLI rejects its input, or the object is being deleted.
   'input',
   // vCluster Platform rejects the cluster.
@@ -30,18 +30,19 @@ const stages = [
   'store',
   // Parts of the virtual cluster cannot reach each other.
   'connection',
-  // Missing permissions that stop the control plane, before those that stop one sync.
+  // The control plane may not write the Lease that elects its leader. That stops all of its work, so it ranks
+  // before a missing permission that stops only one sync.
   'leader-election',
-  // A backup or restore fails. Its lines show no other symptom: a full disk or a refused connection there is
-  // not that of the cluster.
+  // A backup or restore fails. Other symptoms are ignored in its log lines, because an error such as a full
+  // disk there concerns the backup, and not the cluster.
   'backup',
-  // The control plane runs, and one of its functions fails.
+  // The control plane runs, and one of its features fails.
   'operation',
   // A client or a request fails.
   'client',
-  // Something fails without which the cluster runs.
+  // An optional part fails, and the cluster runs without it.
   'optional-part',
-  // It follows from a fault that the message does not name.
+  // The message is the result of another fault, which it does not name.
   'consequence',
   // Something waits or restarts, for any reason.
   'waiting',
@@ -53,11 +54,13 @@ const stages = [
   'harmless',
 ] as const
 
-export type SymptomStage = (typeof stages)[number]
+export type SymptomStage = (typeof precedenceGroups)[number]
 
-/** Returns a negative number if the first stage is the earlier one. */
-export const compareStages = (stage: SymptomStage, other: SymptomStage): number =>
-  stages.indexOf(stage) - stages.indexOf(other)
+/** Returns a negative number if the first group ranks before the second, and 0 if they are the same. */
+export function compareStages(firstGroup: SymptomStage, secondGroup: SymptomStage): number {
+  return precedenceGroups.indexOf(firstGroup) - precedenceGroups.indexOf(secondGroup)
+}
 
-export const isEarlierStage = (stage: SymptomStage, other: SymptomStage): boolean =>
-  compareStages(stage, other) < 0
+export function isEarlierStage(firstGroup: SymptomStage, secondGroup: SymptomStage): boolean {
+  return compareStages(firstGroup, secondGroup) < 0
+}

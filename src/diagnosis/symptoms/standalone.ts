@@ -1,12 +1,38 @@
 import type { Cause, Symptom } from './symptom.ts'
+import { hostlessLogCommandMarker } from './commands.ts'
 
-// The known error messages that appear when vCluster Standalone fails, or a machine cannot join a cluster. A
-// symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `symptom.ts` explains all fields.
+// The known messages that appear when vCluster Standalone (a service on Linux machines) fails, or a machine
+// cannot join a cluster, each with its possible causes and their repair. The user fills in words in capitals,
+// such as MACHINE. Some patterns omit the first letter of a word, so that they match it in both cases.
+
+/** Matches `Kubelet is already running` and `kubelet service already active`. */
+const kubeletAlreadyRunningPattern = /ubelet (?:service )?(?:is )?already (?:running|active)/
 
 /**
- * Faults of Standalone, and of machines that join a cluster. The scripts are not public, so the wording of
- * their messages is inferred.
+ * Match a failed connection to port 6443 of another machine. Local addresses are excluded, because on the
+ * machine itself, the API server does listen on this port.
+ */
+const remotePort6443FailurePatterns = [
+  // Go: `dial tcp 10.0.0.5:6443: i/o timeout`
+  /(?<!127\.0\.0\.1|localhost|\[::1\]):6443: (?:i\/o timeout|connect: )/,
+  // kubectl: `The connection to the server 10.0.0.5:6443 was refused`
+  /(?<!127\.0\.0\.1|localhost):6443 was refused/,
+  // curl: `Failed to connect to 10.0.0.5 port 6443 after 5 ms: Timed out`
+  /(?<!127\.0\.0\.1|localhost) port 6443\b.{0,60}(?:imed out|refused|connect)/,
+]
+
+/** Matches words such as "Restore", "restored" and "restoring". */
+const restoreMentionPattern = /[Rr]estor/
+
+const rejectedSettingCause: Cause = {
+  title: 'Usually, the control plane rejects a setting',
+  checkCommand: hostlessLogCommandMarker,
+  steps: [{ text: 'Read the first error after a start, and correct /etc/vcluster/vcluster.yaml.' }],
+}
+
+/**
+ * vCluster's scripts that install Standalone and join a machine are not public, so the wording of their
+ * messages is inferred.
  * Source: vcluster-docs 0.38, deploy/control-plane/binary and worker-nodes/private-nodes.
  * @checked 2026-12-25
  */
@@ -50,7 +76,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
     id: 'join-kubelet-running',
     precedenceGroup: 'machine',
     patterns: [
-      /ubelet (?:service )?(?:is )?already (?:running|active)/,
+      kubeletAlreadyRunningPattern,
       /Port 10250 is in use/,
       /\/etc\/kubernetes\/kubelet\.conf already exists/,
     ],
@@ -92,7 +118,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
     onlyInDeploymentMode: 'standalone',
     patterns: [/vcluster\.service: (?:Main process exited|Failed with result|Scheduled restart job)/],
     meaning: 'The control plane exits, and systemd restarts it every 5 seconds.',
-    causes: [buildRejectedSettingCause()],
+    causes: [rejectedSettingCause],
   },
   // Source: systemd, the output of systemctl status.
   {
@@ -102,19 +128,14 @@ export const standaloneSymptoms: readonly Symptom[] = [
     needsEvidenceOfMode: true,
     patterns: [/Active: (?:activating \(auto-restart\)|failed)/],
     meaning: 'The control plane exits, and systemd restarts it every 5 seconds.',
-    causes: [buildRejectedSettingCause()],
+    causes: [rejectedSettingCause],
   },
   {
     id: 'standalone-wrong-port',
     precedenceGroup: 'machine',
     onlyInDeploymentMode: 'standalone',
     needsEvidenceOfMode: true,
-    // On the machine itself, the API server does listen on this port.
-    patterns: [
-      /(?<!127\.0\.0\.1|localhost|\[::1\]):6443: (?:i\/o timeout|connect: )/,
-      /(?<!127\.0\.0\.1|localhost):6443 was refused/,
-      /(?<!127\.0\.0\.1|localhost) port 6443\b.{0,60}(?:imed out|refused|connect)/,
-    ],
+    patterns: remotePort6443FailurePatterns,
     meaning: 'Standalone does not answer other machines on port 6443.',
     causes: [
       {
@@ -131,16 +152,9 @@ export const standaloneSymptoms: readonly Symptom[] = [
   },
 ]
 
-function buildRejectedSettingCause(): Cause {
-  return {
-    title: 'Usually, the control plane rejects a setting',
-    checkCommand: 'log',
-    steps: [{ text: 'Read the first error after a start, and correct /etc/vcluster/vcluster.yaml.' }],
-  }
-}
-
 /**
- * Causes that Standalone adds to symptoms of other tables.
+ * Causes that are specific to Standalone. Other files add them to general symptoms, such as a node that is
+ * not ready.
  * Source: vcluster-docs manage/backup-restore/restore.mdx, deploy/control-plane/binary/node-requirements.mdx.
  * @checked 2026-12-25
  */
@@ -160,7 +174,7 @@ export const standaloneCauses = {
   machineMissing: {
     title: 'A control-plane machine is off, or the ports 2379 and 2380 are blocked',
     onlyInDeploymentModes: ['standalone'],
-    checkCommand: 'log',
+    checkCommand: hostlessLogCommandMarker,
     steps: [
       { text: 'Start the machine, and allow both ports between the control-plane machines.' },
       {
@@ -183,7 +197,7 @@ export const standaloneCauses = {
   oldMembers: {
     title: 'A backup was restored while other control-plane machines kept their data',
     onlyInDeploymentModes: ['standalone'],
-    checkCommand: 'log',
+    checkCommand: hostlessLogCommandMarker,
     warningText: 'Do not delete /var/lib/vcluster before the restored cluster works.',
     steps: [
       {
@@ -197,7 +211,7 @@ export const standaloneCauses = {
   oldTokens: {
     title: 'After a restore with embedded etcd, old tokens are invalid',
     onlyInDeploymentModes: ['standalone'],
-    checkCommand: 'log',
+    checkCommand: hostlessLogCommandMarker,
     steps: [
       {
         text: 'If you have restored a backup, restart the control plane once more.',
@@ -207,8 +221,7 @@ export const standaloneCauses = {
   },
 } as const satisfies Record<string, Cause>
 
-/** A cause that is likely only if the text mentions a restore. */
-export const markLikelyAfterRestore = (cause: Cause): Cause => ({
-  ...cause,
-  supportingPatterns: [/[Rr]estor/],
-})
+/** Returns a copy of a cause that counts as likely only if the pasted text mentions a restore. */
+export function markLikelyAfterRestore(cause: Cause): Cause {
+  return { ...cause, supportingPatterns: [restoreMentionPattern] }
+}

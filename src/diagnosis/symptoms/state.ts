@@ -1,15 +1,18 @@
 import type { Symptom } from './symptom.ts'
 
-// Faults that show in the state of a cluster, and not in a single error message. They therefore have no
-// `patterns`; `causes/state-problems.ts` detects them. `$VC` and `$NS` stand for the name and namespace of
-// the virtual cluster. `symptom.ts` explains all fields.
-
-/** Matches the annotation that the vCluster CLI or the runbook sets during a restore. */
-const restoringMark = /(?:loft\.sh|vcluster-wizard)\/restoring\W+true/
+// Faults that show in the state of a cluster, and not in a single error message, each with its possible
+// causes and their repair. They have no `patterns`, because code detects them and then looks them up by their
+// ID. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 
 /**
- * Matches fields in the output of `kubectl describe` for a StatefulSet or Deployment, which also shows its
- * annotations.
+ * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
+ * separators: `loft.sh/restoring: "true"`.
+ */
+const restoringAnnotationPattern = /(?:loft\.sh|vcluster-wizard)\/restoring\W+true/
+
+/**
+ * Matches a field that shows that the user has pasted `kubectl describe` for a StatefulSet or Deployment.
+ * That output includes the annotations.
  */
 const workloadDescriptionPattern = /^(?:Update Strategy|StrategyType):/
 
@@ -35,13 +38,15 @@ export const stateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
+    // This early group ranks it before the faults that follow from a stopped control plane.
     precedenceGroup: 'admission',
     patterns: [],
     meaning: 'The control plane is scaled to zero replicas.',
     causes: [
       {
         title: 'Someone paused it or scaled it down',
-        excludingPatterns: [restoringMark],
+        excludingPatterns: [restoringAnnotationPattern],
+        // The command to resume is shown only once the annotations are visible, and show no restore.
         patternRequiredForChanges: workloadDescriptionPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed:
@@ -59,8 +64,8 @@ export const stateSymptoms: readonly Symptom[] = [
       // Source: Ctrl-C during `vcluster restore` with 0.36.1.
       {
         title: 'A restore has not finished',
-        supportingPatterns: [restoringMark],
-        patternRequiredForChanges: restoringMark.source,
+        supportingPatterns: [restoringAnnotationPattern],
+        patternRequiredForChanges: restoringAnnotationPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
         warningText:

@@ -1,13 +1,22 @@
 import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when a single object is not synced, or vCluster protects it. A symptom
-// is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps`
-// to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a single object is not synced, or vCluster protects it, each with its
+// possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
+// cluster.
+
+/** Matches `Error syncing: patch virtual object`, which means that the virtual cluster rejected a write. */
+const virtualClusterRejectsSyncPattern = /Error syncing: (?:sync: )?(?:patch|update|create) virtual /
 
 /**
- * Source: the sources, issues and manual of vCluster.
+ * Matches every other SyncError event, such as `SyncError pod/web Error syncing to host cluster:
+ * …`. The lookahead excludes what `virtualClusterRejectsSyncPattern` matches.
+ */
+const hostRejectsSyncPattern =
+  /SyncError\s.*Error syncing( to (physical|host) cluster)?: (?!(?:sync: )?(?:patch|update|create) virtual )/
+
+/**
+ * Source: the code, issue tracker and manual of vCluster.
  * @checked 2026-12-23
  */
 export const syncedObjectSymptoms: readonly Symptom[] = [
@@ -243,8 +252,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster issue 2248.
-  // Source: vcluster pkg/controllers/servicesync/servicesync.go, commit 7d2bcf18d.
+  // Source: vcluster issue 2248; pkg/controllers/servicesync/servicesync.go, commit 7d2bcf18d.
   {
     id: 'service-type-changed',
     precedenceGroup: 'operation',
@@ -319,10 +327,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   {
     id: 'sync-refused',
     precedenceGroup: 'consequence',
-    patterns: [
-      /SyncError\s.*Error syncing( to (physical|host) cluster)?: (?!(?:sync: )?(?:patch|update|create) virtual )/,
-      /Error syncing to (physical|host) cluster: /m,
-    ],
+    patterns: [hostRejectsSyncPattern, /Error syncing to (physical|host) cluster: /m],
     meaning:
       'vCluster could not copy this object to the host cluster. The text behind the colon is the answer of the host cluster.',
     causes: [
@@ -336,7 +341,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   {
     id: 'sync-refused-inside',
     precedenceGroup: 'consequence',
-    patterns: [/Error syncing: (?:sync: )?(?:patch|update|create) virtual /],
+    patterns: [virtualClusterRejectsSyncPattern],
     meaning:
       'vCluster could not write this object in the virtual cluster. The text behind the colon is the answer of the virtual cluster.',
     causes: [

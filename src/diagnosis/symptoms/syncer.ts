@@ -2,19 +2,33 @@ import { defects } from '../../core/chart/facts/defects.ts'
 import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
-// The known error messages that appear when the syncer cannot work, because a kind, a permission or an
-// address is missing. A symptom is recognised by its `patterns`, and each of its `causes` has a read-only
-// `check` command and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the
-// virtual cluster. `symptom.ts` explains all fields.
+// The known messages that appear when the syncer, which copies objects between the virtual cluster and the
+// host cluster, lacks a CRD, a permission or an address range. Each has its possible causes and their repair.
+// `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 
-/** A cause with the title and the workaround from the table of defects. */
-function buildDefectCause(
-  defect: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
-): Omit<Cause, 'checkCommand'> {
-  const { title, workaround } = defects[defect].warning
-  return { requiredChartDefect: defect, title, steps: [{ text: workaround, changesValues: true }] }
-}
+/**
+ * Matches `valid IPs is 10.100.0.0/16`, unless the range is the default of k3s (10.43.0.0/16) or of
+ * Kubernetes (10.96.0.0/12). vCluster must have read any other range from the host cluster at some time.
+ */
+const nonDefaultServiceRangePattern = /valid IPs is (?!10\.43\.0\.0\/16|10\.96\.0\.0\/12)\d/
 
+/** Matches the signs that vCluster could not detect the Service range, and took the default of Kubernetes. */
+const fallbackServiceRangePattern = /valid IPs is 10\.96\.0\.0\/12|failed to detect service CIDR/
+
+/** Matches the rejection of the built-in Service `kubernetes`, also with escaped quotes. */
+const kubernetesServiceInvalidPattern = /Service \\?"kubernetes\\?" is invalid/
+
+/**
+ * Matches a permission that is denied to the control plane: `is forbidden: User
+ * "system:serviceaccount:team:vc-dev" cannot list resource "nodes"`.
+ */
+const controlPlaneForbiddenPattern =
+  /is forbidden: User "system:serviceaccount:[^:"]+:vc-[^"]+" cannot (\w+) resource "([^"]+)"/
+
+/** The annotation vcluster.loft.sh/service-cidr stores the Service range. This is the end of its name. */
+const storedRangeAnnotationName = 'service-cidr'
+
+/** The roles that the chart renders for these values lack the denied permission. */
 const missingPermissionCause: Cause = {
   title: 'With these values, the chart does not give this right',
   requiredPermissionState: 'missing',
@@ -28,6 +42,10 @@ const missingPermissionCause: Cause = {
   ],
 }
 
+/**
+ * The roles that the chart renders do have the denied permission, so the Role in the cluster must differ from
+ * them.
+ */
 const changedRoleCause: Cause = {
   title: 'The Role is older than the control plane, or was changed',
   requiredPermissionState: 'rendered',
@@ -43,7 +61,7 @@ const changedRoleCause: Cause = {
 }
 
 /**
- * Source: the sources and issues of vCluster.
+ * Source: the code and issue trackers of vCluster.
  * @checked 2026-12-23
  */
 export const syncerSymptoms: readonly Symptom[] = [
@@ -134,11 +152,10 @@ export const syncerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The Service range of the host cluster has changed',
-        // Any other range than a default was once read from the host cluster.
-        supportingPatterns: [/valid IPs is (?!10\.43\.0\.0\/16|10\.96\.0\.0\/12)\d/],
-        // Those versions do not store the range.
+        supportingPatterns: [nonDefaultServiceRangePattern],
+        // The chart versions with this defect do not store the range, so it cannot be outdated there.
         excludingChartDefect: 'service-range-fallback',
-        patternRequiredForChanges: 'service-cidr',
+        patternRequiredForChanges: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'The annotation vcluster.loft.sh/service-cidr lacks the address in the message.',
         steps: [
@@ -161,7 +178,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       },
       {
         ...buildDefectCause('service-range-fallback'),
-        supportingPatterns: [/valid IPs is 10\.96\.0\.0\/12|failed to detect service CIDR/],
+        supportingPatterns: [fallbackServiceRangePattern],
         patternRequiredForChanges: 'failed to detect service CIDR',
         checkCommand: buildSyncerLogCommand('--tail=-1'),
         outputIfConfirmed: 'The log contains "failed to detect service CIDR".',
@@ -182,7 +199,7 @@ export const syncerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The cluster has only one IP family',
-        excludingPatterns: [/Service \\?"kubernetes\\?" is invalid/],
+        excludingPatterns: [kubernetesServiceInvalidPattern],
         checkCommand: 'kubectl get servicecidrs',
         outputIfConfirmed: 'Only one range is listed. The command needs Kubernetes 1.33 or later.',
         steps: [
@@ -191,13 +208,13 @@ export const syncerSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The virtual cluster lacks an IP family of the host cluster',
-        supportingPatterns: [/Service \\?"kubernetes\\?" is invalid/],
+        supportingPatterns: [kubernetesServiceInvalidPattern],
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
       },
       {
         title: 'This version of vCluster detects only one IP family of a dual-stack host cluster',
         requiredChartDefect: 'single-ip-family',
-        patternRequiredForChanges: 'service-cidr',
+        patternRequiredForChanges: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed:
           'The annotation vcluster.loft.sh/service-cidr has one range, although the host cluster has two.',
@@ -234,7 +251,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   {
     id: 'sync-rights',
     precedenceGroup: 'operation',
-    patterns: [/is forbidden: User "system:serviceaccount:[^:"]+:vc-[^"]+" cannot (\w+) resource "([^"]+)"/],
+    patterns: [controlPlaneForbiddenPattern],
     meaning: 'The control plane lacks a right on the host cluster, so it cannot sync this kind of object.',
     causes: [
       changedRoleCause,
@@ -361,3 +378,14 @@ export const syncerSymptoms: readonly Symptom[] = [
     ],
   },
 ]
+
+/**
+ * Builds a cause for a known bug of some chart versions, with its title and workaround from the table of
+ * defects.
+ */
+function buildDefectCause(
+  defectId: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
+): Omit<Cause, 'checkCommand'> {
+  const { title, workaround } = defects[defectId].warning
+  return { requiredChartDefect: defectId, title, steps: [{ text: workaround, changesValues: true }] }
+}

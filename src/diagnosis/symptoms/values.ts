@@ -1,12 +1,42 @@
+import { installerAndClientSources } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when Helm or the chart rejects the values.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when Helm or the chart rejects the values, each with its possible causes and
+// their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version of the
+// virtual cluster.
+
+/** Top-level keys that are typical of the values for vCluster 0.19 and earlier. */
+const legacyKeys = [
+  'syncer',
+  'vcluster',
+  'isolation',
+  'multiNamespaceMode',
+  'serviceCIDR',
+  'enableHA',
+  'fallbackHostDns',
+  'mapServices',
+  'api',
+  'controller',
+  'etcd',
+  'storage',
+  'defaultImageRegistry',
+]
+
+const legacyKeyAlternatives = legacyKeys.join('|')
+
+/** Match the two wordings in which Helm's check of the schema rejects such a key. */
+const legacyKeyRejectedPatterns = [
+  // `additional properties 'syncer', 'isolation' not allowed`
+  new RegExp(`additional properties .*'(${legacyKeyAlternatives})'.* not allowed`),
+  // `- (root): Additional property syncer is not allowed`
+  new RegExp(String.raw`- \(root\): Additional property (${legacyKeyAlternatives}) is not allowed`),
+]
+
+/** Matches an error in the output of a template: `YAML parse error on vcluster/templates/`. */
+const invalidTemplateOutputPattern = /YAML parse error on \S+\/templates\//
 
 /**
- * Source: the sources of Helm and of the chart.
+ * Source: the code of Helm and of the chart.
  * @checked 2026-12-23
  */
 export const valuesSymptoms: readonly Symptom[] = [
@@ -14,7 +44,7 @@ export const valuesSymptoms: readonly Symptom[] = [
   {
     id: 'manifest-invalid',
     precedenceGroup: 'input',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     patterns: [
       /error validating "[^"]*": error validating data/,
@@ -47,30 +77,12 @@ export const valuesSymptoms: readonly Symptom[] = [
   {
     id: 'old-values-format',
     precedenceGroup: 'input',
-    patterns: [
-      /additional properties .*'(syncer|vcluster|isolation|multiNamespaceMode|serviceCIDR|enableHA|fallbackHostDns|mapServices|api|controller|etcd|storage|defaultImageRegistry)'.* not allowed/,
-      /- \(root\): Additional property (syncer|vcluster|isolation|multiNamespaceMode|serviceCIDR|enableHA|fallbackHostDns|mapServices|api|controller|etcd|storage|defaultImageRegistry) is not allowed/,
-      /using pre-v0\.20 formatting/,
-    ],
+    patterns: [...legacyKeyRejectedPatterns, /using pre-v0\.20 formatting/],
     meaning: 'These values are for vCluster 0.19 or earlier. Charts since 0.20 have another structure.',
     causes: [
       {
         title: 'The values file is older than the chart',
-        relatedSettings: [
-          'syncer',
-          'vcluster',
-          'isolation',
-          'multiNamespaceMode',
-          'serviceCIDR',
-          'enableHA',
-          'fallbackHostDns',
-          'mapServices',
-          'api',
-          'controller',
-          'etcd',
-          'storage',
-          'defaultImageRegistry',
-        ],
+        relatedSettings: legacyKeys,
         lintRuleId: 'legacy-values-format',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'The values contain syncer, vcluster, isolation or other keys from the message.',
@@ -239,11 +251,11 @@ export const valuesSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: helm 4.1.4, run.
+  // Source: observed when running Helm 4.1.4.
   {
     id: 'yaml-broken',
     precedenceGroup: 'input',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    onlyFromSources: installerAndClientSources,
     occursInAnyCluster: true,
     patterns: [
       /error converting YAML to JSON/,
@@ -254,7 +266,7 @@ export const valuesSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Indentation, a quote or a bracket is wrong',
-        excludingPatterns: [/YAML parse error on \S+\/templates\//],
+        excludingPatterns: [invalidTemplateOutputPattern],
         lintRuleId: 'values-unreadable',
         checkCommand: 'vcluster-wizard lint --file=vcluster.yaml',
         outputIfConfirmed: 'The first line of the output names the place.',
@@ -268,7 +280,7 @@ export const valuesSymptoms: readonly Symptom[] = [
       {
         title:
           'A template of the chart makes invalid YAML from these values. The line is not one of your file',
-        supportingPatterns: [/YAML parse error on \S+\/templates\//],
+        supportingPatterns: [invalidTemplateOutputPattern],
         checkCommand: 'vcluster-wizard lint --file=vcluster.yaml',
       },
     ],

@@ -1,10 +1,27 @@
 import { wrapInVclusterConnect } from './commands.ts'
+import { syncedPodMentionPattern, vclusterAndOtherRoles } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a volume claim gets no volume.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a volume claim gets no volume, each with its possible causes and their
+// repair. `$NS` is replaced by the namespace of the virtual cluster, `$MEMBER` by a pod of the control plane
+// or of etcd, and `$STS` and `$PVC` by the StatefulSet and volume claim of that pod. The user fills in
+// VOLUME. Among equally likely causes, the earlier one is shown first.
+
+/** Matches a row of `kubectl get pvc`: `data-dev-0  Terminating`. */
+const terminatingClaimRowPattern = /^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m
+
+/**
+ * Matches a row of `kubectl get pvc` once `$PVC` is filled in: `data-dev-0  Pending`. It shows that the claim
+ * has no data and may be deleted.
+ */
+const pendingClaimRowSource = '(?:^|[ /])$PVC\\s+Pending\\b'
+
+/**
+ * Matches a text that has both, in any order: a claim that waits for the provisioner of the EBS add-on, and
+ * the driver of EKS Auto Mode.
+ */
+const addOnClassInAutoModePattern =
+  /^(?=[^]*provisioner ['"]ebs\.csi\.aws\.com)(?=[^]*ebs\.csi\.eks\.amazonaws\.com)/
 
 const deletePendingClaimStep: RepairStep = {
   text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
@@ -16,16 +33,17 @@ const deletePendingClaimStep: RepairStep = {
 }
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, storage object in use protection.
   {
     id: 'claim-terminating',
+    // The first group ranks this before other faults, because data is at risk.
     precedenceGroup: 'input',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m],
+    patterns: [terminatingClaimRowPattern],
     meaning: 'The volume claim with the data was deleted. The data exists only as long as the pod runs.',
     causes: [
       {
@@ -50,7 +68,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pv_controller.go.
+  // Source: pv_controller.go in Kubernetes.
   {
     id: 'no-storage-class',
     precedenceGroup: 'admission',
@@ -62,7 +80,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The host cluster has no default storage class',
         appliesToRoles: ['control-plane', 'etcd'],
         requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'unset']],
-        patternRequiredForChanges: '(?:^|[ /])$PVC\\s+Pending\\b',
+        patternRequiredForChanges: pendingClaimRowSource,
         lintRuleId: 'storageclass-unset',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -89,7 +107,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pv_controller.go.
+  // Source: pv_controller.go in Kubernetes.
   {
     id: 'storage-class-missing',
     precedenceGroup: 'admission',
@@ -108,7 +126,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The storage class in the values does not exist',
         appliesToRoles: ['control-plane', 'etcd'],
         requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'set']],
-        patternRequiredForChanges: '(?:^|[ /])$PVC\\s+Pending\\b',
+        patternRequiredForChanges: pendingClaimRowSource,
         lintRuleId: 'storageclass-not-builtin',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -125,10 +143,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       {
         title: 'A workload uses a class that only the virtual cluster has',
         appliesToRoles: ['workload', 'other'],
-        supportingPatterns: [
-          /(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m,
-          /persistent-volume-claim-syncer/,
-        ],
+        supportingPatterns: [syncedPodMentionPattern, /persistent-volume-claim-syncer/],
         relatedSettings: ['sync.fromHost.storageClasses.enabled'],
         checkCommand: wrapInVclusterConnect('kubectl get storageclass'),
         outputIfConfirmed: 'The class exists here, but not on the host cluster.',
@@ -155,6 +170,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      // This repeats the first cause for the objects of vCluster. It comes last, so that the more specific
+      // causes above take precedence.
       {
         title: 'The volume claim names a storage class that does not exist',
         appliesToRoles: ['control-plane', 'etcd', 'workload'],
@@ -164,10 +181,11 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pv_controller.go.
+  // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioner-silent',
-    // Kubernetes says this about every new claim, so any other fault of the volume comes first.
+    // Kubernetes says this about every new claim, so this later group ranks it after other faults of the
+    // volume.
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
@@ -203,9 +221,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
       {
         title: 'EKS Auto Mode does not serve this storage class',
-        supportingPatterns: [
-          /^(?=[^]*provisioner ['"]ebs\.csi\.aws\.com)(?=[^]*ebs\.csi\.eks\.amazonaws\.com)/,
-        ],
+        supportingPatterns: [addOnClassInAutoModePattern],
         extraScoreIfSupported: 1,
         checkCommand: 'kubectl get storageclass',
         steps: [
@@ -226,7 +242,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pv_controller.go.
+  // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioning-failed',
     precedenceGroup: 'scheduling',
@@ -254,7 +270,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding.
+  // Source: the scheduler plugin `volumebinding`.
   {
     id: 'no-storage-capacity',
     precedenceGroup: 'scheduling',
@@ -264,7 +280,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume is larger than the free storage of any node',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand:
           'kubectl get csistoragecapacities --all-namespaces --output=custom-columns=CLASS:.storageClassName,FREE:.capacity',
         outputIfConfirmed: 'FREE is below the size of the claim, or its class is missing.',
@@ -272,7 +288,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding.
+  // Source: the scheduler plugin `volumebinding`.
   {
     id: 'claim-missing',
     precedenceGroup: 'scheduling',
@@ -305,7 +321,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding, pv_controller.go.
+  // Source: the scheduler plugin `volumebinding`, pv_controller.go.
   {
     id: 'volume-lost',
     precedenceGroup: 'scheduling',
@@ -315,7 +331,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Someone deleted the persistent volume',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'STATUS is Lost.',
         steps: [
@@ -326,7 +342,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding.
+  // Source: the scheduler plugin `volumebinding`.
   {
     id: 'claim-being-deleted',
     precedenceGroup: 'scheduling',
@@ -336,7 +352,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Someone deleted the volume claim',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         warningText: 'Do not remove finalizers: they protect what is still there.',
         checkCommand: 'kubectl get pv',
         outputIfConfirmed:
@@ -349,9 +365,10 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding.
+  // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-unbound',
+    // The message does not say why the volume is missing, so this later group ranks it after those that do.
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
@@ -363,7 +380,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume claim has no volume yet',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         warningText: 'Do not delete volume claims: they may hold data.',
         checkCommand: 'kubectl describe pvc --namespace=$NS',
         outputIfConfirmed: 'The last events name the reason.',
@@ -379,7 +396,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Amazon EKS user guide, storage/ebs-csi.adoc.
   {
     id: 'fargate-no-volume',
-    // Before the events of the volume claim, which cannot help here.
+    // This early group ranks it before the faults of the volume claim, because repairing those would not help
+    // on Fargate.
     precedenceGroup: 'object-name',
     occursInAnyCluster: true,
     patterns: [/not supported on Fargate: volumes not supported/],

@@ -1,13 +1,46 @@
 import { buildSyncerLogCommand } from './commands.ts'
+import { vclusterAndOtherRoles } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
+import { combineAlternatives } from '../regexp-parts.ts'
 
-// The known error messages that appear when a node cannot attach or mount a volume.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a node cannot attach or mount a volume, each with its possible causes
+// and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
+// by the affected pod. A cause for the role `other` is about pods that do not belong to vCluster.
+
+/** Matches the mention of a pod or volume claim of etcd. */
+const etcdMemberMentionPattern = combineAlternatives(
+  [
+    /(?:pods?[ /]"?|^Name: +|data-)\S+-etcd-\d/, // `pod/dev-etcd-0`, `Name: dev-etcd-0` or `data-dev-etcd-0`
+    /^ *\S+-etcd-\d+ +0\//, // a row of `kubectl get pods`: `dev-etcd-0  0/1`
+  ],
+  'm',
+)
+
+/** Matches what `etcdctl endpoint health` prints for a working member. */
+const healthyEtcdMemberPattern = /\bis healthy\b/
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches `MountVolume.SetUp failed for volume "tls" : secret "web" not found`, except for the certificates
+ * of etcd, which are the symptom `etcd-certs-missing`.
+ */
+const mountedObjectMissingPattern =
+  /MountVolume\.SetUp failed for volume (?!"certs" *: secret "[^"]+-certs")"[^"]+" *: (secret|configmap) "[^"]+" not found/
+
+/**
+ * Matches a missing Secret or ConfigMap that vCluster syncs, as `-x-` in its name shows:
+ * `secret "tls-x-shop-x-dev" not found`.
+ */
+const syncedObjectMissingPattern = /(?:secret|configmap) "[^"]+-x-[^"]+" not found/
+
+/** Matches a missing key of a Secret or ConfigMap, except CoreDNS's `NodeHosts`, which has its own cause. */
+const mountedKeyMissingPattern = /references non-existent (?:secret|config) key: (?!NodeHosts)/
+
+/** Matches a failed mount, except those of the symptoms `hostpath-missing` and `etcd-certs-missing`. */
+const otherMountFailurePattern =
+  /MountVolume\.(SetUp|MountDevice) failed(?!.*(?:hostPath type check|-certs" not found))/
+
+/**
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const volumeSymptoms: readonly Symptom[] = [
@@ -21,7 +54,7 @@ export const volumeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The file server was restarted, or its export has changed',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         warningText: 'Do not delete the volume claim.',
         steps: [
@@ -32,7 +65,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: attachdetach reconciler.
+  // Source: the reconciler in the attach/detach controller of Kubernetes.
   {
     id: 'multi-attach',
     precedenceGroup: 'volume-in-use',
@@ -106,7 +139,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: attachdetach.
+  // Source: the attach/detach controller of Kubernetes.
   {
     id: 'attach-failed',
     precedenceGroup: 'scheduling',
@@ -127,7 +160,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumebinding.
+  // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-in-other-zone',
     precedenceGroup: 'scheduling',
@@ -158,8 +191,8 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The volume of an etcd member is out of reach',
-        supportingPatterns: [/(?:pods?[ /]"?|^Name: +|data-)\S+-etcd-\d|^ *\S+-etcd-\d+ +0\//m],
-        patternRequiredForChanges: '\\bis healthy\\b',
+        supportingPatterns: [etcdMemberMentionPattern],
+        patternRequiredForChanges: healthyEtcdMemberPattern.source,
         lintRuleId: 'spread-zonal-volumes',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -183,7 +216,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: nodevolumelimits.
+  // Source: the scheduler plugin `nodevolumelimits`.
   {
     id: 'volume-limit',
     precedenceGroup: 'scheduling',
@@ -200,7 +233,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: volumerestrictions.
+  // Source: the scheduler plugin `volumerestrictions`.
   {
     id: 'claim-in-use',
     precedenceGroup: 'scheduling',
@@ -210,7 +243,7 @@ export const volumeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Another pod still uses the volume',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl describe pvc --namespace=$NS',
         outputIfConfirmed: '"Used By" names another pod.',
         steps: [
@@ -245,7 +278,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The path is missing on the node',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
         outputIfConfirmed: 'NODE is the machine that lacks the path.',
         steps: [
@@ -261,10 +294,7 @@ export const volumeSymptoms: readonly Symptom[] = [
     id: 'object-not-mounted',
     precedenceGroup: 'container',
     occursInAnyCluster: true,
-    patterns: [
-      /MountVolume\.SetUp failed for volume (?!"certs" *: secret "[^"]+-certs")"[^"]+" *: (secret|configmap) "[^"]+" not found/,
-      /references non-existent (secret|config) key/,
-    ],
+    patterns: [mountedObjectMissingPattern, /references non-existent (secret|config) key/],
     meaning: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
     causes: [
       {
@@ -277,7 +307,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'Another program of the tenant creates this Secret, and has not done so yet',
         appliesToRoles: ['workload', 'other'],
-        supportingPatterns: [/(?:secret|configmap) "[^"]+-x-[^"]+" not found/],
+        supportingPatterns: [syncedObjectMissingPattern],
         extraScoreIfSupported: 2,
         checkCommand: 'kubectl get pods --namespace=$NS',
         outputIfConfirmed:
@@ -306,8 +336,8 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The Secret or ConfigMap exists, but the key in the message is missing',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        supportingPatterns: [/references non-existent (?:secret|config) key: (?!NodeHosts)/],
+        appliesToRoles: vclusterAndOtherRoles,
+        supportingPatterns: [mountedKeyMissingPattern],
         checkCommand: 'kubectl describe secrets --namespace=$NS',
         outputIfConfirmed: '"Data" lacks the key. If the message names a ConfigMap, describe that instead.',
         steps: [{ text: 'Add the key, or correct its name in the pod.' }],
@@ -317,6 +347,7 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: chart/templates/etcd-statefulset.yaml.
   {
     id: 'etcd-certs-missing',
+    // This is normal in the first minute of an installation, so it ranks after all real faults.
     precedenceGroup: 'warning',
     occursInAnyCluster: true,
     patterns: [/MountVolume\.SetUp failed for volume "certs" *: secret "[^"]+-certs" not found/],
@@ -338,15 +369,13 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet.
+  // Source: the code of the kubelet.
   {
     id: 'mount-failed',
+    // The message is general, so this later group ranks it after the specific faults above.
     precedenceGroup: 'startup',
     occursInAnyCluster: true,
-    patterns: [
-      /MountVolume\.(SetUp|MountDevice) failed(?!.*(?:hostPath type check|-certs" not found))/,
-      /Unable to attach or mount volumes/,
-    ],
+    patterns: [otherMountFailurePattern, /Unable to attach or mount volumes/],
     meaning: 'The volume cannot be mounted on the node.',
     causes: [
       {

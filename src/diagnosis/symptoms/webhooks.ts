@@ -1,12 +1,17 @@
+import { vclusterAndOtherRoles } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when a webhook or policy rejects or changes an object. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when a webhook or policy rejects or changes an object, each with its
+// possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster.
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches `admission webhook "validate.kyverno.svc" denied the request`, except for the webhook that enforces
+ * the quotas of vCluster Platform.
+ */
+const policyWebhookDeniesPattern = /admission webhook "(?!quota\.loft\.sh)[^"]+" denied the request/
+
+/**
+ * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
  */
 export const webhookSymptoms: readonly Symptom[] = [
@@ -16,7 +21,7 @@ export const webhookSymptoms: readonly Symptom[] = [
     precedenceGroup: 'admission',
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [/admission webhook "(?!quota\.loft\.sh)[^"]+" denied the request/],
+    patterns: [policyWebhookDeniesPattern],
     meaning: 'A policy of the cluster rejects this object.',
     causes: [
       {
@@ -61,7 +66,7 @@ export const webhookSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The object breaks a rule of a validating admission policy',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: vclusterAndOtherRoles,
         checkCommand: 'kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings',
         outputIfConfirmed: 'The list contains the policy in the message.',
         steps: [
@@ -72,7 +77,7 @@ export const webhookSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: API server.
+  // Source: the code of the API server.
   {
     id: 'webhook-unreachable',
     precedenceGroup: 'admission',
@@ -123,6 +128,7 @@ export const webhookSymptoms: readonly Symptom[] = [
   },
   // Source: vcluster issue 995.
   {
+    // Despite its ID, this symptom also covers Linkerd.
     id: 'istio-injection',
     precedenceGroup: 'connection',
     occursInAnyCluster: true,

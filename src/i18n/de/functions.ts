@@ -1,22 +1,28 @@
 import type { Translations, MessageArgument } from '../index.ts'
 
-// Translations whose words depend on their values. All others are in the JSON files.
+// The German translations whose wording depends on an argument, such as singular and plural. Each key is an
+// English text, and its function receives the values of `{0}`, `{1}` and so on. All other translations are in
+// the JSON files.
 
-const need = (replicas: MessageArgument, name: MessageArgument): string =>
+const formatPodsNeed = (replicas: MessageArgument, name: MessageArgument): string =>
   replicas === 1 ? `Der Pod von ${name} braucht` : `Die ${replicas} Pods von ${name} brauchen`
 
-const objects = (count: MessageArgument | undefined): string =>
+const formatObjectCount = (count: MessageArgument | undefined): string =>
   count === 1 ? '1 Objekt' : `${count} Objekte`
 
-const minutes = (count: MessageArgument | undefined): string => (count === 1 ? 'Minute' : 'Minuten')
+const inflectMinutes = (count: MessageArgument | undefined): string => (count === 1 ? 'Minute' : 'Minuten')
 
-const podCount = (count: MessageArgument | undefined): string => (count === 1 ? '1 Pod' : `${count} Pods`)
+const formatPodCount = (count: MessageArgument | undefined): string =>
+  count === 1 ? '1 Pod' : `${count} Pods`
 
-const ready = (count: MessageArgument | undefined): string =>
+const formatReadyState = (count: MessageArgument | undefined): string =>
   count === 1 ? 'Running und bereit' : 'alle Running und bereit'
 
-/** Names of types after „Liste von“. Those of Kubernetes stay as they are. */
-const plurals: Readonly<Record<string, string>> = {
+/**
+ * The forms that the German names of types take after "Liste von". The names of Kubernetes types stay as they
+ * are.
+ */
+const dativePluralsByTypeName: Readonly<Record<string, string>> = {
   Wahrheitswert: 'Wahrheitswerten',
   Text: 'Texten',
   'ganze Zahl': 'ganzen Zahlen',
@@ -25,14 +31,16 @@ const plurals: Readonly<Record<string, string>> = {
   'ganze Zahl oder Text': 'ganzen Zahlen oder Texten',
 }
 
-const day = (date: MessageArgument | undefined): string => String(date).split('-').toReversed().join('.')
+/** Turns `2026-12-25` into `25.12.2026`. */
+const formatGermanDate = (date: MessageArgument | undefined): string =>
+  String(date).split('-').toReversed().join('.')
 
-/** The functions that go with `page.json`. */
+/** These are loaded before the first paint, together with the fixed texts in `page.json`. */
 export const pageFunctions: Translations = {
   'The {0} pods of {1} need {2} nodes: {3}.': (replicas, name, count, reason) =>
-    `${need(replicas, name)} ${count} ${count === 1 ? 'Node' : 'Nodes'}: ${reason}.`,
+    `${formatPodsNeed(replicas, name)} ${count} ${count === 1 ? 'Node' : 'Nodes'}: ${reason}.`,
   'The {0} pods of {1} need {2} zones: {3}.': (replicas, name, count, reason) =>
-    `${need(replicas, name)} ${count} ${count === 1 ? 'Zone' : 'Zonen'}: ${reason}.`,
+    `${formatPodsNeed(replicas, name)} ${count} ${count === 1 ? 'Zone' : 'Zonen'}: ${reason}.`,
   'at least {0} character{1}': (count) => `mindestens ${count} Zeichen`,
   '{0} error{1}': (count) => `${count} Fehler`,
   '{0} more differ only in the chart label.': (count) =>
@@ -50,7 +58,7 @@ export const pageFunctions: Translations = {
     `${count}<hidden> ${count === 1 ? 'Warnung' : 'Warnungen'}</hidden>`,
 }
 
-/** The functions that go with `rest.json`. */
+/** These are loaded after the first paint, together with the fixed texts in `rest.json`. */
 export const restFunctions: Translations = {
   'A Service of type {0} needs {1} node port{2}, and the quota allows {3}.': (
     type,
@@ -69,10 +77,10 @@ export const restFunctions: Translations = {
     members,
     tolerated,
   ) => {
-    let missing = `nur ${tolerated} dürfen`
-    if (tolerated === 0) missing = 'keines darf'
-    else if (tolerated === 1) missing = 'nur eines darf'
-    return `Das Budget erlaubt, ${evicted} von ${members} etcd-Mitgliedern zugleich zu verdrängen; ${missing} fehlen.`
+    let toleratedPhrase = `nur ${tolerated} dürfen`
+    if (tolerated === 0) toleratedPhrase = 'keines darf'
+    else if (tolerated === 1) toleratedPhrase = 'nur eines darf'
+    return `Das Budget erlaubt, ${evicted} von ${members} etcd-Mitgliedern zugleich zu verdrängen; ${toleratedPhrase} fehlen.`
   },
   'The endpoint is healthy; {0} members are started and none is a learner.': (count) =>
     count === 1
@@ -81,23 +89,24 @@ export const restFunctions: Translations = {
   'Use {0} etcd member{1}': (members) =>
     members === 1 ? '1 etcd-Mitglied verwenden' : `${members} etcd-Mitglieder verwenden`,
   'Use {0} replica{1}': (count) => `${count} ${count === 1 ? 'Replikat' : 'Replikate'} verwenden`,
-  'about {0} minutes': (count) => `etwa ${count} ${minutes(count)}`,
-  'list of {0}': (item) => `Liste von ${plurals[String(item)] ?? item}`,
-  'up to about {0} minutes': (count) => `bis zu etwa ${count} ${minutes(count)}`,
+  'about {0} minutes': (count) => `etwa ${count} ${inflectMinutes(count)}`,
+  'list of {0}': (item) => `Liste von ${dativePluralsByTypeName[String(item)] ?? item}`,
+  'up to about {0} minutes': (count) => `bis zu etwa ${count} ${inflectMinutes(count)}`,
   'vCluster {0} gets only critical security fixes, until {1}.': (minor, date) =>
-    `vCluster ${minor} bekommt nur noch kritische Sicherheitskorrekturen, bis zum ${day(date)}.`,
+    `vCluster ${minor} bekommt nur noch kritische Sicherheitskorrekturen, bis zum ${formatGermanDate(date)}.`,
   'vCluster {0} has had no fixes since {1}.': (minor, date) =>
-    `vCluster ${minor} bekommt seit dem ${day(date)} keine Korrekturen mehr.`,
+    `vCluster ${minor} bekommt seit dem ${formatGermanDate(date)} keine Korrekturen mehr.`,
   'vCluster {0} is supported until {1}.': (minor, date) =>
-    `vCluster ${minor} wird bis zum ${day(date)} unterstützt.`,
+    `vCluster ${minor} wird bis zum ${formatGermanDate(date)} unterstützt.`,
   '{0} control-plane pod{1}, all Running and ready.': (count) =>
-    `${podCount(count)} der Control Plane, ${ready(count)}.`,
-  '{0} etcd pod{1}, all Running and ready.': (count) => `${podCount(count)} von etcd, ${ready(count)}.`,
+    `${formatPodCount(count)} der Control Plane, ${formatReadyState(count)}.`,
+  '{0} etcd pod{1}, all Running and ready.': (count) =>
+    `${formatPodCount(count)} von etcd, ${formatReadyState(count)}.`,
   '{0} must be at least 1 second.': (names) =>
     `${names} ${String(names).includes(',') ? 'müssen' : 'muss'} mindestens 1 Sekunde betragen.`,
-  '{0} object{1} added': (count) => `${objects(count)} hinzugefügt`,
-  '{0} object{1} changed': (count) => `${objects(count)} geändert`,
-  '{0} object{1} removed': (count) => `${objects(count)} entfernt`,
+  '{0} object{1} added': (count) => `${formatObjectCount(count)} hinzugefügt`,
+  '{0} object{1} changed': (count) => `${formatObjectCount(count)} geändert`,
+  '{0} object{1} removed': (count) => `${formatObjectCount(count)} entfernt`,
   '{0} of the objects are Helm hooks. Without Helm they are ordinary objects: no order, no waiting, no cleanup.':
     (hooks) =>
       hooks === 1

@@ -1,18 +1,21 @@
 import type { Translations } from '../index.ts'
 import { pageFunctions, restFunctions } from './functions.ts'
-import pageTexts from './page.json'
+import firstPaintTexts from './page.json'
+
+// The German translations, in three bundles that are loaded at different times. Fixed texts are in JSON
+// files, and those whose wording depends on a number or another argument are functions.
 
 /** German for the first paint: the page's frame, the steps and the form. */
-export const page: Translations = { ...pageTexts, ...pageFunctions }
+export const firstPaintBundle: Translations = { ...firstPaintTexts, ...pageFunctions }
 
 /** German that is loaded after the first paint: rules, help, the runbook, notes of import and upgrade. */
-export async function rest(): Promise<Translations> {
+export async function loadRemainingBundle(): Promise<Translations> {
   const { default: texts } = await import('./rest.json')
   return { ...texts, ...restFunctions }
 }
 
 /** German for a diagnosis. It is loaded on demand, because few readers need it. */
-export async function diagnosis(): Promise<Translations> {
+export async function loadDiagnosisBundle(): Promise<Translations> {
   const { default: texts } = await import('./diagnose.json')
   return texts
 }

@@ -1,6 +1,5 @@
 import {
   applyEditToValues,
-  groupItems,
   type Json,
   type JsonObject,
   patchValuesText,
@@ -18,8 +17,9 @@ import { parseBlockContent, type ValuesPlace } from './places.ts'
 // in a "block": a YAML document, or the YAML in a literal string (`|`) inside one.
 
 /**
- * Sets the value at `path` in a block of YAML, or removes it if `value` is undefined. `path` starts below
- * `valuesPath`, where the block has the Helm values, such as `spec.values`.
+ * Sets the value at `path`, or removes it if `value` is undefined. The inherited fields say where: in which
+ * `file`, in which `block` of it, and below which `valuesPath` that block has the Helm values, such as
+ * `spec.values`.
  */
 export interface KeyEdit extends ValuesPlace {
   readonly path: Path
@@ -34,7 +34,10 @@ export type FileEdit = KeyEdit | LineEdit
  */
 export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): string {
   const lines = file.text.split('\n')
-  for (const edit of edits) if ('line' in edit) lines[edit.line - 1] = edit.text
+  for (const edit of edits) {
+    const isLineEdit = 'line' in edit
+    if (isLineEdit) lines[edit.line - 1] = edit.text
+  }
 
   // Literal blocks are edited before the documents that contain them.
   const keyEdits = edits.filter((edit) => 'block' in edit)
@@ -50,26 +53,41 @@ export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): str
  */
 function editBlocks(originalFile: NamedFile, currentText: string, edits: readonly KeyEdit[]): string {
   if (edits.length === 0) return currentText
-  const indexByOriginalBlock = new Map(listYamlBlocks(originalFile).map((block, index) => [block, index]))
-  // The blocks are cached for each file object, so an unchanged file is not parsed again.
-  const currentBlocks = listYamlBlocks(
-    currentText === originalFile.text ? originalFile : { text: currentText },
+  // The blocks are cached for each file object. So the edits refer to these very objects, and an unchanged
+  // file is not parsed again.
+  const originalBlocks = listYamlBlocks(originalFile)
+  const currentFile = currentText === originalFile.text ? originalFile : { text: currentText }
+  const currentBlocks = listYamlBlocks(currentFile)
+  const indexByOriginalBlock = new Map<KeyEdit['block'], number>(
+    originalBlocks.map((block, index) => [block, index]),
   )
-  const editsByBlockIndex = groupItems(edits, ({ block }) => String(indexByOriginalBlock.get(block)))
-  const newBlockTexts = [...editsByBlockIndex].flatMap(([index, blockEdits]) => {
-    const block = currentBlocks[Number(index)]
-    if (!block) return []
+  const editsByCurrentBlock = new Map<KeyEdit['block'], KeyEdit[]>()
+  for (const edit of edits) {
+    const blockIndex = indexByOriginalBlock.get(edit.block)
+    const currentBlock = blockIndex === undefined ? undefined : currentBlocks[blockIndex]
+    if (!currentBlock) continue
+    const blockEdits = editsByCurrentBlock.get(currentBlock) ?? []
+    blockEdits.push(edit)
+    editsByCurrentBlock.set(currentBlock, blockEdits)
+  }
+  const newTextByBlock = new Map<KeyEdit['block'], string>()
+  for (const [block, blockEdits] of editsByCurrentBlock) {
     const newContent = blockEdits.reduce(applyKeyEdit, parseBlockContent(block) ?? {})
-    return [[block, patchValuesText(block.text, newContent)] as const]
-  })
-  return replaceBlocks(currentText, new Map(newBlockTexts))
+    newTextByBlock.set(block, patchValuesText(block.text, newContent))
+  }
+  return replaceBlocks(currentText, newTextByBlock)
 }
 
-const isLiteralBlock = (block: KeyEdit['block']): boolean => block.indent > 0
+/**
+ * A YAML document starts in the first column, whereas the text of a literal string is indented below its key.
+ */
+function isLiteralBlock(block: KeyEdit['block']): boolean {
+  return block.indent > 0
+}
 
 /**
- * The key at `valuesPath`, such as `values`, stays even if it becomes empty, because a
- * template may need it.
+ * Returns a document with one edit applied. The key at `valuesPath`, such as `values`, stays even if it
+ * becomes empty, because a template may need it.
  */
 function applyKeyEdit(document: JsonObject, { valuesPath, path, value }: KeyEdit): JsonObject {
   const values = applyEditToValues(

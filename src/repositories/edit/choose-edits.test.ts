@@ -102,7 +102,9 @@ describe('in files that two clusters share', () => {
       'red.yaml': release('red', '  valuesFrom: [{kind: Secret, name: a}]\n'),
       'blue.yaml': release('blue'),
     }
-    expect(await outcome(texts, json, json)).toBe('blue.yaml > values: logging: encoding: json; red: unseen')
+    expect(await outcome(texts, json, json)).toBe(
+      'blue.yaml > values: logging: encoding: json; red: unreadable',
+    )
   })
 })
 
@@ -228,7 +230,7 @@ describe('a new password', () => {
 test('beside an unseen Secret, a setting that the file has can still change', async () => {
   const rest = '  valuesFrom: [{kind: Secret, name: hidden}]\n  values:\n    logging:\n      encoding: json\n'
   expect(await outcome({ 'a.yaml': release('red', rest) }, text)).toBe('a.yaml > encoding: text')
-  expect(await outcome({ 'a.yaml': release('red', rest) }, silent(logs('json')))).toBe('red: unseen')
+  expect(await outcome({ 'a.yaml': release('red', rest) }, silent(logs('json')))).toBe('red: unreadable')
 })
 
 test('an edit that proves wrong is not offered, and other clusters still get theirs', async () => {

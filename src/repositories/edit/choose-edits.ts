@@ -4,6 +4,7 @@ import {
   isSameJson,
   getAtPath,
   type Json,
+  type JsonObject,
   type Path,
   type PathChange,
   setAtPath,
@@ -36,11 +37,26 @@ import { repairSubstitutedJob } from './substituted-job.ts'
 /**
  * The reason why a change must be made by hand.
  * - `secret`: it would put a secret into Git.
- * - `unseen`: the setting may be among values that we cannot read.
+ * - `unreadable`: the setting may be among values that we cannot read.
  * - `shared`: the edit would also change other virtual clusters.
  * - `indirect`: there is no plain YAML to edit, as with a variable.
  */
-export type EditObstacle = 'secret' | 'unseen' | 'shared' | 'indirect'
+export type EditObstacle = 'secret' | 'unreadable' | 'shared' | 'indirect'
+
+/** One changed setting of one virtual cluster, for which a place must be chosen. */
+interface EditRequest {
+  readonly cluster: TracedClusterWithFiles
+  readonly change: PathChange
+  /** The defaults of the chart that the cluster has after the edit. */
+  readonly chartDefaults: JsonObject
+  /** Tells which other virtual clusters read a place. */
+  readonly sharing: FileSharing
+  /**
+   * How often the caller has tried a choice for this cluster, and found that the edited files gave wrong
+   * values.
+   */
+  readonly failedAttemptCount: number
+}
 
 /**
  * Checks whether a new setting may already be among values that we cannot read. No choice of file avoids
@@ -58,49 +74,62 @@ export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: Pa
 export const replacesVariable = ({ path, before, after }: PathChange): boolean =>
   after !== undefined && isPlaceholder(before, path) && !isPlaceholder(after, path)
 
-/**
- * Chooses where to write one change, or returns why it cannot be written. An existing value is replaced where
- * it is set. A new value goes into the best place in which it suits all virtual clusters. Otherwise, it goes
- * into a place that only this cluster reads.
- * @param attempt 0 at first. After a wrong result, N selects the Nth place that only this cluster reads.
- */
-export function chooseEdit(
-  cluster: TracedClusterWithFiles,
-  task: ClusterEditTask,
-  change: PathChange,
-  sharing: FileSharing,
-  attempt: number,
-): FileEdit | EditObstacle {
-  const { path, before, after } = change
+/** Chooses the edit that writes one change, or returns why it cannot be written. */
+export function chooseEdit(request: EditRequest): FileEdit | EditObstacle {
+  const { cluster, change } = request
   if (replacesVariable(change)) return 'indirect'
-  const currentPlace = findValueBlock(cluster, path)
-  const isNewSetting = before === undefined
-  if (!isNewSetting) {
-    // Without a block of YAML, the value may be a parameter such as `--set`.
-    if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
-    if (!isSameJson(readValue(currentPlace, path), before))
-      return editTransformedValue(cluster, currentPlace, change) ?? 'indirect'
-  }
+  const currentPlace = findValueBlock(cluster, change.path)
+  const isNewSetting = change.before === undefined
+  if (isNewSetting) return chooseKeyEdit(request, currentPlace)
 
-  const allowedPlaces = listAllowedPlaces(cluster, change)
-  const suitablePlaces = rankPlaces(
-    cluster,
-    listSuitablePlaces(allowedPlaces, change, sharing),
-    change,
-    sharing,
-  )
-  if (attempt === 0 && currentPlace) {
-    const samePlace = suitablePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
+  // An existing value that is in no block of YAML may be a parameter such as `--set`.
+  if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
+  const isWrittenLiterally = isSameJson(readValue(currentPlace, change.path), change.before)
+  if (!isWrittenLiterally) return editTransformedValue(cluster, currentPlace, change) ?? 'indirect'
+  return chooseKeyEdit(request, currentPlace)
+}
+
+/**
+ * Chooses the place in which to set a YAML key. If possible, a value is replaced in `currentPlace`, where it
+ * is set now.
+ */
+function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): FileEdit | EditObstacle {
+  const { cluster, change, chartDefaults, sharing, failedAttemptCount } = request
+  const { path, after } = change
+  const candidatePlaces = listCandidatePlaces(cluster, change)
+  const safePlaces = rankPlaces(listSafePlaces(candidatePlaces, change, sharing), request)
+  if (failedAttemptCount === 0 && currentPlace) {
+    const samePlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
     if (samePlace) return { ...samePlace, path, value: after }
   }
 
-  const unsharedPlaces = suitablePlaces.filter((place) => sharing.listReaders(place).length === 1)
-  const firstChoice = currentPlace ? unsharedPlaces[0] : suitablePlaces[0]
-  const newPlace = attempt === 0 ? firstChoice : unsharedPlaces[attempt - 1]
-  if (!newPlace) return allowedPlaces.length > suitablePlaces.length ? 'shared' : 'indirect'
-  // The old place still sets the value, so a removal is written as an override with the chart default.
+  const newPlace = pickNewPlace(safePlaces, currentPlace, request)
+  if (!newPlace) {
+    const hasUnsafeCandidate = candidatePlaces.length > safePlaces.length
+    return hasUnsafeCandidate ? 'shared' : 'indirect'
+  }
+  // The current place still sets the value, so a removal is written as an override with the chart default.
   const isRemoval = after === undefined
-  return { ...newPlace, path, value: isRemoval ? (getAtPath(task.defaults, path) ?? null) : after }
+  const value = isRemoval ? (getAtPath(chartDefaults, path) ?? null) : after
+  return { ...newPlace, path, value }
+}
+
+/**
+ * Picks among places that are sorted from best to worst. A new setting goes into the best one. An override of
+ * an existing setting goes into the best one that only this cluster reads. Retries try those unshared places
+ * one after the other.
+ */
+function pickNewPlace(
+  rankedPlaces: readonly ValuesPlace[],
+  currentPlace: ValuesPlace | null,
+  { sharing, failedAttemptCount }: EditRequest,
+): ValuesPlace | undefined {
+  const unsharedPlaces = rankedPlaces.filter((place) => sharing.listReaders(place).length === 1)
+  if (failedAttemptCount > 0) {
+    const earlierRetryCount = failedAttemptCount - 1
+    return unsharedPlaces[earlierRetryCount]
+  }
+  return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
 }
 
 const readValue = ({ block, valuesPath }: ValuesPlace, path: Path): Json | undefined =>
@@ -116,25 +145,29 @@ function editTransformedValue(
   change: PathChange,
 ): FileEdit | null {
   const valueInFile = readValue(place, change.path)
-  // We read `yes` as a boolean, but Kustomize keeps it as a text.
-  if (typeof valueInFile === 'boolean' && typeof change.before === 'string')
-    return createBooleanWordEdit(cluster, change)
-  // The script of a Job has shell variables that Flux has substituted.
+  // The file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes it to
+  // Helm as a string.
+  const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
+  if (isBooleanWord) return createBooleanWordEdit(cluster, change)
+  // The value may be the script of a Job, whose shell variables Flux has substituted. Otherwise, this gives
+  // null.
   const repairedText = repairSubstitutedJob(valueInFile, change)
   if (repairedText === null || !isWritableFile(place.file)) return null
   return { ...place, path: change.path, value: repairedText }
 }
 
 /**
- * Lists the places that accept a setting. A secret must go into the private folder, which is kept out of Git,
- * if the cluster has a place there.
+ * Lists the places from which a setting would reach vCluster. A secret must go into the private folder, which
+ * is kept out of Git, if the cluster has a place there.
  */
-function listAllowedPlaces(
+function listCandidatePlaces(
   cluster: TracedClusterWithFiles,
   { path, after }: PathChange,
 ): readonly ValuesPlace[] {
+  // If vCluster is a dependency of a wrapper chart, it gets only `global` and the values below its own key.
+  const isGlobalSetting = path[0] === 'global'
   const places = listWritablePlaces(cluster).filter(
-    (place) => path[0] === 'global' || isBelowWrapperKey(cluster, place),
+    (place) => isGlobalSetting || isBelowWrapperKey(cluster, place),
   )
   const privatePlaces = places.filter(({ file }) => isPrivateFile(file.name))
   if (privatePlaces.length === 0 || after === undefined) return places
@@ -142,49 +175,67 @@ function listAllowedPlaces(
   return isSecret ? privatePlaces : places
 }
 
-/**
- * Keeps the places in which a change reaches no installed virtual cluster that should not get it. A place
- * that also reaches "bystanders" (releases without an installer, such as drafts) is kept only if the change
- * is for several clusters, or if there is no other.
- */
-function listSuitablePlaces(
+/** Keeps the places in which a change affects no installed virtual cluster that should not get it. */
+function listSafePlaces(
   places: readonly ValuesPlace[],
   change: PathChange,
   sharing: FileSharing,
 ): readonly ValuesPlace[] {
-  const hasHarmlessPlace = places.some((place) => sharing.findReach(place, change).unintended === 'none')
+  const canAvoidSideEffects = places.some((place) => sharing.findReach(place, change).unintended === 'none')
   return places.filter((place) => {
-    const { intendedCount, unintended } = sharing.findReach(place, change)
-    return unintended === 'bystanders' ? intendedCount > 1 || !hasHarmlessPlace : unintended === 'none'
+    const reach = sharing.findReach(place, change)
+    if (reach.unintended === 'none') return true
+    if (reach.unintended === 'others') return false
+    // The change would also affect releases that have no installer, such as drafts. That is accepted if one
+    // edit serves several clusters, or if there is no better place.
+    const servesSeveralClusters = reach.intendedCount > 1
+    return servesSeveralClusters || !canAvoidSideEffects
   })
 }
 
 /** Sorts places as the owner of the files would choose among them, the best first. */
 function rankPlaces(
-  cluster: TracedClusterWithFiles,
   places: readonly ValuesPlace[],
-  change: PathChange,
-  sharing: FileSharing,
+  { cluster, change, sharing }: EditRequest,
 ): readonly ValuesPlace[] {
   const valuesFiles = listValuesFiles(cluster)
+  const countServedClusters = (place: ValuesPlace): number => sharing.findReach(place, change).intendedCount
   const isValuesFile = ({ file }: ValuesPlace): boolean => valuesFiles.includes(file)
-  // Such as `birch.yaml` or `values-birch.yaml` for the release `birch`.
+  // An example is `birch.yaml` or `values-birch.yaml` for the release `birch`.
   const isNamedAfterCluster = (place: ValuesPlace): boolean =>
     isValuesFile(place) && getBaseName(place.file.name).includes(cluster.name.value)
-  // A higher score is better. Each criterion only decides if those before it are equal.
-  const criteria: readonly ((place: ValuesPlace) => number)[] = [
-    (place) => Number(!isPrivateFile(place.file.name)),
-    (place) => sharing.findReach(place, change).intendedCount,
+  return sortByPreferences(places, [
+    isInGit,
+    countServedClusters,
+    // Fewer readers are better.
     (place) => -sharing.listReaders(place).length,
-    (place) => Number(isValuesFile(place)),
-    (place) => Number(isNamedAfterCluster(place)),
+    isValuesFile,
+    isNamedAfterCluster,
     (place) => countExistingKeys(place, change.path),
-  ]
-  return places.toSorted(
-    (a, b) => criteria.map((score) => score(b) - score(a)).find((difference) => difference !== 0) ?? 0,
-  )
+  ])
+}
+
+/**
+ * Puts the places first for which a preference gives true or a higher number. Each preference only decides if
+ * those before it give a tie.
+ */
+function sortByPreferences(
+  places: readonly ValuesPlace[],
+  preferences: readonly ((place: ValuesPlace) => number | boolean)[],
+): readonly ValuesPlace[] {
+  return places.toSorted((a, b) => {
+    for (const scorePlace of preferences) {
+      const difference = Number(scorePlace(b)) - Number(scorePlace(a))
+      if (difference !== 0) return difference
+    }
+    return 0
+  })
 }
 
 /** Counts the leading keys of `path` that already exist in a place: 2 for `a.b.c` if the place has `a.b`. */
 const countExistingKeys = (place: ValuesPlace, path: Path): number =>
   path.filter((_, index) => readValue(place, path.slice(0, index + 1)) !== undefined).length
+
+function isInGit({ file }: ValuesPlace): boolean {
+  return !isPrivateFile(file.name)
+}

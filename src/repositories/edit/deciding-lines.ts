@@ -5,10 +5,19 @@ import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/import
 import { findValueBlock, listValuesFiles } from './places.ts'
 
 // When we cannot write a change ourselves, the user gets an instruction such as "values.yaml:12: Set x to 1".
-// This module finds the location at its start: `FILE:LINE`, or only `FILE`. Null means that we know none.
+// This module finds the location in such an instruction: `FILE:LINE`, only `FILE`, or null if we know none.
 //
-// Each value of a traced cluster has a line in `at`. But for a value that the tracing could not find, that is
-// merely the first line of the installer. So we look at the text of a line before we send the user there.
+// In a "traced" cluster, each value knows the line that sets it. But where the tracing failed, that is merely
+// the first line of the installer. So we look at the text of a line before we send the user there.
+
+/** Matches the name in `$NAME`, `${NAME}`, `.Values.name` and `var.name`. */
+const variableNamePattern = /(?<=\$\{?|\w\.)\w+/g
+
+/**
+ * Matches an assignment of a version outside a comment: `chartVersion: 0.35.1`, `CHART="v0.35.1"`, or in a
+ * Makefile `CHART := 0.35.1` and `CHART ?= 0.35.1`.
+ */
+const versionAssignmentPattern = /^[^#]*?(?<variableName>\w+)["']?\s*[:?]?[:=]\s*["']?v?\d+\.\d+/
 
 /** Finds the location at which to change the chart version. */
 export function findVersionLocation({
@@ -20,42 +29,8 @@ export function findVersionLocation({
     const hasChartVersion = importedRelease.declaredChart !== null
     return hasChartVersion ? file.name : null
   }
-  const line = findChartVersionLine(tracedCluster)
-  return line && formatLocation(tracedCluster, line)
-}
-
-function findChartVersionLine(traced: TracedClusterWithFiles): FileLine | null {
-  const version = traced.version ?? traced.versionRange
-  // The version is written out, as in `--version 0.35.1`.
-  if (version && readLine(traced, version.location).includes(version.value)) return version.location
-
-  // It comes from a variable, as in `--version "$CHART"`.
-  const variableUse = traced.computedVersionLocation
-  if (variableUse) return findVersionAssignment(traced, variableUse) ?? variableUse
-
-  // As a last resort, a line that has the word "version" will do.
-  if (version && /version/i.test(readLine(traced, version.location))) return version.location
-  return null
-}
-
-/** Matches the name in `$NAME`, `${NAME}`, `.Values.name` and `var.name`. */
-const variableNamePattern = /(?<=\$\{?|\w\.)\w+/g
-
-/** Matches an assignment of a version, such as `chartVersion: 0.35.1` or `CHART="v0.35.1"`. */
-const versionAssignmentPattern = /^[^#]*?(?<variableName>\w+)["']?\s*[:?]?[:=]\s*["']?v?\d+\.\d+/
-
-/**
- * Finds `CHART=0.35.1` for the line `--version "$CHART"`, if the same file has exactly one such assignment.
- */
-function findVersionAssignment(traced: TracedClusterWithFiles, variableUse: FileLine): FileLine | null {
-  const usedNames = new Set(readLine(traced, variableUse).match(variableNamePattern))
-  const assignments: FileLine[] = []
-  for (const [index, text] of getFileOfLine(traced, variableUse).text.split('\n').entries()) {
-    const assignedName = versionAssignmentPattern.exec(text)?.groups?.['variableName']
-    if (assignedName !== undefined && usedNames.has(assignedName))
-      assignments.push({ ...variableUse, line: index + 1 })
-  }
-  return assignments.length === 1 ? (assignments[0] ?? null) : null
+  const versionPosition = findVersionPosition(tracedCluster)
+  return versionPosition ? formatLocation(tracedCluster, versionPosition) : null
 }
 
 /**
@@ -64,62 +39,113 @@ function findVersionAssignment(traced: TracedClusterWithFiles, variableUse: File
  */
 export function findSettingLocation(
   { tracedCluster, file }: ImportedCluster,
-  { path, before }: PathChange,
+  change: PathChange,
   chosenFile: NamedFile | undefined,
 ): string | null {
   if (!tracedCluster) return file.name
-  const isNewSetting = before === undefined
-  const line = isNewSetting ? findParentLine(tracedCluster, path) : findSettingLine(tracedCluster, path)
-  if (chosenFile) {
-    // The line may be in another file, such as a base that other clusters share and that must stay as it is.
-    const isInChosenFile = line !== null && getFileOfLine(tracedCluster, line) === chosenFile
-    return isInChosenFile ? formatLocation(tracedCluster, line) : chosenFile.name
-  }
-  if (isNewSetting) return findNewSettingLocation(tracedCluster, line)
-  return line && formatLocation(tracedCluster, line)
+  if (chosenFile) return findLocationInFile(tracedCluster, change, chosenFile)
+  const isNewSetting = change.before === undefined
+  if (isNewSetting) return findNewSettingLocation(tracedCluster, change.path)
+  const settingPosition = findSettingPosition(tracedCluster, change.path)
+  return settingPosition ? formatLocation(tracedCluster, settingPosition) : null
 }
 
-/** Finds the line that sets an existing setting. */
-function findSettingLine(traced: TracedClusterWithFiles, path: Path): FileLine | null {
-  const key = path.at(-1)
-  const setting = getTracedValue(traced.values, path)
-  if (key === undefined || !setting) return null
-  const lineText = readLine(traced, setting.location)
-  const isYamlKey = findValueBlock(traced, path) !== null
+function findVersionPosition(cluster: TracedClusterWithFiles): FileLine | null {
+  const version = cluster.version ?? cluster.versionRange
+  // The version is written out, as in `--version 0.35.1`.
+  if (version && readLineText(cluster, version.location).includes(version.value)) return version.location
+
+  // It comes from a variable, as in `--version "$CHART"`.
+  const variableUse = cluster.computedVersionLocation
+  if (variableUse) return findVersionAssignment(cluster, variableUse) ?? variableUse
+
+  // As a last resort, a line that has the word "version" will do.
+  if (version && /version/i.test(readLineText(cluster, version.location))) return version.location
+  return null
+}
+
+/**
+ * Finds `CHART=0.35.1` for the line `--version "$CHART"`, if the same file has exactly one such assignment.
+ */
+function findVersionAssignment(cluster: TracedClusterWithFiles, variableUse: FileLine): FileLine | null {
+  const usedNames = new Set(readLineText(cluster, variableUse).match(variableNamePattern))
+  const lineTexts = cluster.getFile(variableUse.file).text.split('\n')
+  const assignments: FileLine[] = []
+  for (const [index, lineText] of lineTexts.entries()) {
+    const assignedName = versionAssignmentPattern.exec(lineText)?.groups?.['variableName']
+    if (assignedName !== undefined && usedNames.has(assignedName)) {
+      assignments.push({ ...variableUse, line: index + 1 })
+    }
+  }
+  return assignments.length === 1 ? (assignments[0] ?? null) : null
+}
+
+/**
+ * Returns a location in `chosenFile`. It has a line only if that file has the setting, or the nearest parent
+ * of a new one. They may instead be in another file, such as a shared base that must stay as it is.
+ */
+function findLocationInFile(
+  cluster: TracedClusterWithFiles,
+  { path, before }: PathChange,
+  chosenFile: NamedFile,
+): string {
+  const isNewSetting = before === undefined
+  const position = isNewSetting ? findParentPosition(cluster, path) : findSettingPosition(cluster, path)
+  const isInChosenFile = position !== null && cluster.getFile(position.file) === chosenFile
+  return isInChosenFile ? formatLocation(cluster, position) : chosenFile.name
+}
+
+/**
+ * Finds the location at which to add a setting. The last values file is best, even if a parent of the setting
+ * is elsewhere, because it overrides the other files.
+ */
+function findNewSettingLocation(cluster: TracedClusterWithFiles, path: Path): string {
+  const lastValuesFile = listValuesFiles(cluster).at(-1)
+  if (lastValuesFile) return lastValuesFile.name
+  const parentPosition = findParentPosition(cluster, path)
+  if (parentPosition) return formatLocation(cluster, parentPosition)
+  // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
+  if (cluster.wrapperChart) return getRootFolderPrefix(cluster) + cluster.wrapperChart.valuesFile
+  return cluster.getFile(cluster.values.location.file).name
+}
+
+/** Finds the line that sets an existing setting. Returns null if nothing confirms the traced line. */
+function findSettingPosition(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+  const lastKey = path.at(-1)
+  const setting = getTracedValue(cluster.values, path)
+  if (lastKey === undefined || !setting) return null
+  const lineText = readLineText(cluster, setting.location)
+  const yamlBlockWithKey = findValueBlock(cluster, path)
+  const showsKey = yamlBlockWithKey !== null || lineText.includes(lastKey)
   const showsValue = setting.kind === 'scalar' && lineText.includes(String(setting.value))
-  return isYamlKey || lineText.includes(key) || showsValue ? setting.location : null
+  return showsKey || showsValue ? setting.location : null
 }
 
 /**
  * Finds the line of the nearest existing parent of a new setting: that of `a.b`, or else `a`, for `a.b.c`.
  */
-function findParentLine(traced: TracedClusterWithFiles, path: Path): FileLine | null {
-  for (let length = path.length - 1; length > 0; length--) {
-    const line = findSettingLine(traced, path.slice(0, length))
-    if (line) return line
+function findParentPosition(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+  for (let parentLength = path.length - 1; parentLength > 0; parentLength--) {
+    const position = findSettingPosition(cluster, path.slice(0, parentLength))
+    if (position) return position
   }
   return null
 }
 
-/** Prefers the last values file, because it overrides the others. */
-function findNewSettingLocation(traced: TracedClusterWithFiles, parentLine: FileLine | null): string {
-  const lastValuesFile = listValuesFiles(traced).at(-1)
-  if (lastValuesFile) return lastValuesFile.name
-  if (parentLine) return formatLocation(traced, parentLine)
-  // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
-  if (traced.wrapperChart) return getRootPrefix(traced) + traced.wrapperChart.valuesFile
-  return getFileOfLine(traced, traced.values.location).name
+/**
+ * Returns `repo/` if the file that has the path `apps/a.yaml` in its repository was opened under the name
+ * `repo/apps/a.yaml`.
+ */
+function getRootFolderPrefix({ getFile, file: filePathInRepository }: TracedClusterWithFiles): string {
+  const openedName = getFile(filePathInRepository).name
+  return openedName.slice(0, -filePathInRepository.length)
 }
 
-/** Returns `repo/` if the file with the path `apps/a.yaml` was opened under the name `repo/apps/a.yaml`. */
-const getRootPrefix = ({ getFile, file: filePath }: TracedClusterWithFiles): string =>
-  getFile(filePath).name.slice(0, -filePath.length)
+function readLineText(cluster: TracedClusterWithFiles, position: FileLine): string {
+  const lineTexts = cluster.getFile(position.file).text.split('\n')
+  return lineTexts[position.line - 1] ?? ''
+}
 
-const getFileOfLine = ({ getFile }: TracedClusterWithFiles, { file: filePath }: FileLine): NamedFile =>
-  getFile(filePath)
-
-const readLine = (traced: TracedClusterWithFiles, fileLine: FileLine): string =>
-  getFileOfLine(traced, fileLine).text.split('\n')[fileLine.line - 1] ?? ''
-
-const formatLocation = (traced: TracedClusterWithFiles, fileLine: FileLine): string =>
-  `${getFileOfLine(traced, fileLine).name}:${fileLine.line}`
+function formatLocation(cluster: TracedClusterWithFiles, position: FileLine): string {
+  return `${cluster.getFile(position.file).name}:${position.line}`
+}

@@ -29,6 +29,23 @@ import type { BlockedEditTask } from './write-back.ts'
 // Describes edits of the user's files: as a Git patch where we could write them, and as instructions where
 // they must be made by hand.
 
+/** The usual number of unchanged lines around a hunk. */
+const minContextLineCount = 3
+
+/** An instruction refers to values.yaml instead of quoting a longer value. */
+const maxShownValueLength = 80
+
+/** Matches the files in which a chart lists its dependencies, such as `app/Chart.yaml`. */
+const dependencyFilePattern = /(?:^|\/)(?:Chart|requirements)\.yaml$/
+
+const obstacleExplanations: Readonly<Record<EditObstacle, () => string>> = {
+  secret: () => t`It contains a secret, which must stay out of Git.`,
+  unreadable: () => t`It may already be among values that are encrypted or not in these files.`,
+  shared: () =>
+    t`Other virtual clusters use this line or file, and these steps do not cover them. To change only this one, give it its own.`,
+  indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
+}
+
 /**
  * Formats a patch for `git apply`. Without Git's own header, the paths are relative to the current directory,
  * so it also works if the opened folder is not the root of the repository.
@@ -58,7 +75,7 @@ function findUniqueHunks(before: string, after: string): readonly Hunk[] {
   const isUnique = ({ lines }: Hunk): boolean =>
     occursOnce(before, lines, '-') && occursOnce(after, lines, '+')
   // A file has fewer lines than characters, so the last round has the whole file as context.
-  for (let contextLines = 3; ; contextLines *= 2) {
+  for (let contextLines = minContextLineCount; ; contextLines *= 2) {
     const hunks = computeHunks(before, after, contextLines)
     if (contextLines > before.length || hunks.every(isUnique)) return hunks
   }
@@ -72,69 +89,69 @@ function occursOnce(text: string, lines: Hunk['lines'], sign: '+' | '-'): boolea
   return paddedText.indexOf(sideText) === paddedText.lastIndexOf(sideText)
 }
 
-const maxShownValueLength = 80
-
 /**
- * Tells the user how to change one setting by hand. It never shows a secret.
- * @param wrapperKey the key under which a wrapper chart has the values of vCluster
- */
-function formatChangeInstruction({ path, after }: PathChange, wrapperKey: Path): string {
-  const name = formatPath([...wrapperKey, ...path])
-  if (after === undefined) return t`Remove ${name}.`
-  const value = JSON.stringify(getAtPath(redact(setAtPath({}, path, after)).values, path))
-  if (value.includes(secretPlaceholder)) return formatSecretInstruction(name)
-  return value.length > maxShownValueLength ? t`Set ${name} as in values.yaml.` : t`Set ${name} to ${value}.`
-}
-
-const formatSecretInstruction = (name: string): string =>
-  `${t`Set ${name} as in values.yaml.`} ${obstacleExplanations.secret()}`
-
-const obstacleExplanations: Readonly<Record<EditObstacle, () => string>> = {
-  secret: () => t`It contains a secret, which must stay out of Git.`,
-  unseen: () => t`It may already be among values that are encrypted or not in these files.`,
-  shared: () =>
-    t`Other virtual clusters use this line or file, and these steps do not cover them. To change only this one, give it its own.`,
-  indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
-}
-
-/**
- * Lists instructions for the changes that could not be written: one per setting, with the location that
- * decides it, or else with the admission that we know none.
+ * Lists instructions for the changes that could not be written: one for the chart version, and one for each
+ * setting. Each starts with the file and line to edit, or says that we found none.
  */
 export function listManualInstructions(task: BlockedEditTask): readonly string[] {
-  const { cluster, changes, version, obstacles, suggestedFiles } = task
-  const { tracedCluster, importedRelease } = cluster
-  const wrapperKey = tracedCluster?.wrapperChart?.key ?? toWrapperKey(importedRelease.wrapperKey)
-  // A null path stands for the chart version.
-  const findObstacle = (path: Path | null): EditObstacle | undefined =>
-    obstacles.find((other) => isSameJson(other.path, path))?.obstacle
-
-  const settingInstructions = changes.map((change) => {
-    const obstacle = findObstacle(change.path)
-    if (obstacle === 'secret') return formatSecretInstruction(formatPath([...wrapperKey, ...change.path]))
-    const chosenFile = suggestedFiles.find(({ path }) => isSameJson(path, change.path))?.file
-    const location = findSettingLocation(cluster, change, chosenFile)
-    // A new setting comes from nowhere, so that explanation would be wrong.
-    const isExplained = obstacle !== 'indirect' || change.before !== undefined
-    return addLocation(
-      formatChangeInstruction(change, wrapperKey),
-      location,
-      isExplained ? obstacle : undefined,
-    )
-  })
+  const { cluster, changes, version, obstacles } = task
+  const settingInstructions = changes.map((change) => formatLocatedInstruction(task, change))
   if (version === null) return settingInstructions
-  return [formatVersionInstruction(cluster, version, findObstacle(null)), ...settingInstructions]
+  // The entry without a path is about the chart version.
+  const versionObstacle = obstacles.find(({ path }) => path === null)?.obstacle
+  return [formatVersionInstruction(cluster, version, versionObstacle), ...settingInstructions]
 }
 
-const toWrapperKey = (name: string | undefined): Path => (name === undefined ? [] : [name])
+/** Formats the instruction for one setting, with its location and the reason why we could not write it. */
+function formatLocatedInstruction(
+  { cluster, obstacles, suggestedFiles }: BlockedEditTask,
+  change: PathChange,
+): string {
+  const pathPrefix =
+    cluster.tracedCluster?.wrapperChart?.key ?? toPathPrefix(cluster.importedRelease.wrapperKey)
+  const obstacle = obstacles.find(({ path }) => isSameJson(path, change.path))?.obstacle
+  if (obstacle === 'secret') return formatSecretInstruction(formatPath([...pathPrefix, ...change.path]))
 
-function addLocation(
+  const suggestedFile = suggestedFiles.find(({ path }) => isSameJson(path, change.path))?.file
+  const location = findSettingLocation(cluster, change, suggestedFile)
+  // The explanation "It comes from a variable" would be wrong for a setting that does not exist yet.
+  const isNewSetting = change.before === undefined
+  const obstacleToExplain = obstacle === 'indirect' && isNewSetting ? undefined : obstacle
+  return addLocationAndReason(formatChangeInstruction(change, pathPrefix), location, obstacleToExplain)
+}
+
+/** Tells the user how to change one setting by hand, such as "Set a.b to 1." It never shows a secret. */
+function formatChangeInstruction({ path, after }: PathChange, pathPrefix: Path): string {
+  const name = formatPath([...pathPrefix, ...path])
+  if (after === undefined) return t`Remove ${name}.`
+  const valuesWithOnlyThisSetting = setAtPath({}, path, after)
+  const redactedValues = redact(valuesWithOnlyThisSetting).values
+  const valueText = JSON.stringify(getAtPath(redactedValues, path))
+  if (valueText.includes(secretPlaceholder)) return formatSecretInstruction(name)
+  if (valueText.length > maxShownValueLength) return t`Set ${name} as in values.yaml.`
+  return t`Set ${name} to ${valueText}.`
+}
+
+function formatSecretInstruction(name: string): string {
+  return `${t`Set ${name} as in values.yaml.`} ${obstacleExplanations.secret()}`
+}
+
+/**
+ * A wrapper chart, which has vCluster as a dependency, has vCluster's values below a key. That key then
+ * precedes the path of each setting.
+ */
+function toPathPrefix(wrapperKey: string | undefined): Path {
+  return wrapperKey === undefined ? [] : [wrapperKey]
+}
+
+function addLocationAndReason(
   instruction: string,
   location: string | null,
   obstacle: EditObstacle | undefined,
 ): string {
   if (location === null) return `${instruction} ${t`We did not find the line that sets it.`}`
-  return `${location}: ${instruction}${obstacle ? ` ${obstacleExplanations[obstacle]()}` : ''}`
+  const locatedInstruction = `${location}: ${instruction}`
+  return obstacle ? `${locatedInstruction} ${obstacleExplanations[obstacle]()}` : locatedInstruction
 }
 
 function formatVersionInstruction(
@@ -146,8 +163,8 @@ function formatVersionInstruction(
   const versionFilePath = (cluster.tracedCluster && findVersionLine(cluster.tracedCluster)?.file) ?? ''
   if (versionFilePath.endsWith('.lock'))
     return `${instruction} ${t`Change Chart.yaml, and run helm dependency update.`}`
-  const isDependency = /(?:^|\/)(?:Chart|requirements)\.yaml$/.test(versionFilePath)
-  const text = addLocation(instruction, findVersionLocation(cluster), obstacle)
+  const isDependency = dependencyFilePattern.test(versionFilePath)
+  const text = addLocationAndReason(instruction, findVersionLocation(cluster), obstacle)
   return isDependency ? `${text} ${t`Then run helm dependency update.`}` : text
 }
 
@@ -160,17 +177,23 @@ export const describeChangedBystanders = (labels: readonly string[]): string =>
  * to change.
  */
 export function planManualUpgrade(input: PlanInput): Plan {
-  const patches = buildPlan(input).upgrades.map(({ id, from, to }): readonly [string, FilePatch] => {
-    const version = to.catalog.chartVersion
-    const instructions = [
-      ...(version === from.catalog.chartVersion ? [] : [describeVersionChange(input, t`your file`, version)]),
-      ...diffValues(from.overrides, to.overrides).map((change) =>
-        formatChangeInstruction(change, toWrapperKey(input.installer.wrapper)),
-      ),
-    ]
-    return [id, { name: null, files: [], instructions }]
-  })
-  return buildPlan({ ...input, patchesByUpgradeId: new Map(patches) })
+  // The first plan only tells which upgrades there are. The second one includes the instructions for them.
+  const { upgrades } = buildPlan(input)
+  const pathPrefix = toPathPrefix(input.installer.wrapper)
+  const patchesByUpgradeId = new Map<string, FilePatch>()
+  for (const { id, from, to } of upgrades) {
+    const newVersion = to.catalog.chartVersion
+    const instructions: string[] = []
+    if (newVersion !== from.catalog.chartVersion) {
+      instructions.push(describeVersionChange(input, t`your file`, newVersion))
+    }
+    for (const change of diffValues(from.overrides, to.overrides)) {
+      instructions.push(formatChangeInstruction(change, pathPrefix))
+    }
+    // Without the name of a patch file, the plan shows the instructions instead of `git apply`.
+    patchesByUpgradeId.set(id, { name: null, files: [], instructions })
+  }
+  return buildPlan({ ...input, patchesByUpgradeId })
 }
 
 /** Restores the byte order mark that a changed file has on disk, so that the patch applies. */

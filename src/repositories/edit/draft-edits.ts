@@ -108,9 +108,16 @@ function chooseSettingEdit(
   sharing: FileSharing,
   attempt: number,
 ): FileEdit | EditObstacle {
-  if (mayBeInUnreadableValues(task, change)) return 'unseen'
+  if (mayBeInUnreadableValues(task, change)) return 'unreadable'
   const { tracedCluster } = task.cluster
-  return tracedCluster ? chooseEdit(tracedCluster, task, change, sharing, attempt) : 'indirect'
+  if (!tracedCluster) return 'indirect'
+  return chooseEdit({
+    cluster: tracedCluster,
+    change,
+    chartDefaults: task.defaults,
+    sharing,
+    failedAttemptCount: attempt,
+  })
 }
 
 function chooseVersionEdit(

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
-import { page, rest } from '../../i18n/de/index.ts'
+import { firstPaintBundle, loadRemainingBundle } from '../../i18n/de/index.ts'
 import { setLanguage } from '../../i18n/index.ts'
 import { finishReadme, buildFleetReadme, withShareLink } from './file-notes.ts'
 
@@ -13,7 +13,7 @@ const file = (text: string, language: TargetFile['language'] = 'yaml'): TargetFi
 const linked = (text: string): string => withShareLink(file(text), link).text
 
 const english = { id: 'en', translations: {} } as const
-const german = { id: 'de', translations: { ...page, ...(await rest()) } } as const
+const german = { id: 'de', translations: { ...firstPaintBundle, ...(await loadRemainingBundle()) } } as const
 afterEach(() => setLanguage(english))
 
 test.each(['yaml', 'hcl', 'shell'] as const)(

@@ -31,7 +31,7 @@ export function createWorkerConnector({
   scriptUrl,
   workerName,
 }: WorkerScript): WorkerConnector<unknown, never> {
-  const startWorker = createWorkerStarter(policyName, scriptUrl, workerName)
+  const startWorker = createWorkerStarter({ policyName, scriptUrl, workerName })
   return (onReply, onFailure) => {
     const worker = startWorker()
     worker.addEventListener('message', ({ data }) => onReply(data as never))
