@@ -602,7 +602,9 @@ const importersOf = (target: string): readonly string[] =>
   files.filter((file) => graph.get(file)?.some((item) => item.file === target && !item.typeOnly)).toSorted()
 
 test('the page changes its config only by dispatching actions', () => {
-  const [dispatch, store, writer] = ['dispatch', 'store', 'writer'].map((name) => `app/base/state/${name}.ts`)
+  const [dispatch, store, writer] = ['dispatch', 'store', 'wizard-state'].map(
+    (name) => `app/base/state/${name}.ts`,
+  )
   expect(importersOf(writer ?? '')).toEqual([dispatch, store])
   expect(texts.get(store ?? '')).not.toMatch(/\bshow[A-Z]|setState|export .*wizardStore/)
   expect(importersOf('wizard/actions/perform.ts').filter((file) => file.startsWith('app/'))).toEqual([

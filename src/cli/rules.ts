@@ -15,7 +15,9 @@ Exit codes: 0 success, 2 usage error.`
 /** `vcluster-wizard rules`. */
 export const rulesCommand = defineCommand({
   usage,
-  options: { output: { ...defineOutputOption(['text', 'json']), invalid: describeUnknownFormat } },
+  options: {
+    output: { ...defineOutputOption(['text', 'json']), describeInvalidValue: describeUnknownFormat },
+  },
   details,
   run: async ({ output }, io) => {
     const summaries = await Promise.all(documentedRules.map(summariseRule))

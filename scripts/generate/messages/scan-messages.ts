@@ -147,7 +147,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   {
     file: 'src/wizard/steps',
     data: [steps, valueEditingSteps],
-    keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', ...optionsWithNames],
+    keys: ['title', 'help', 'needs', 'hostRequirementText', 'unit', 'note', 'rowTitle', ...optionsWithNames],
   },
   { file: 'src/wizard/steps/start', data: [allPresets, availablePresetOptions], keys: ['title', 'summary'] },
   { file: 'src/wizard/steps/workloads', data: syncedTableTitles, keys: ['title', 'rowTitle'] },

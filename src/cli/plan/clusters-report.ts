@@ -194,42 +194,10 @@ function toFleetJson({
 }: ComparedFleet): object {
   const groups = groupBySharedVersion(clusters)
   return {
-    clusters: clusters.map((compared) => {
-      // Three internal fields are left out. `around` has the objects that the cluster takes values from,
-      // which may contain secrets. `toSettingsJson` reports the values of `input` and `traced` without
-      // secrets.
-      const {
-        file,
-        nextUpgrade,
-        blockers,
-        valuesSourceObjects: _,
-        importedRelease: __,
-        tracedCluster: ___,
-        runningHealth,
-        driftDescription,
-        installerReport,
-        ...cluster
-      } = compared
-      return {
-        ...cluster,
-        ...toSettingsJson(compared),
-        notChecked: formatInstallerJson(installerReport).notChecked,
-        file: file.name || null,
-        ...((runningHealth ?? driftDescription) !== null && { running: describeRunningState(compared) }),
-        blockers: blockers.map(({ title, text, needsDecision }) => ({
-          title,
-          text,
-          needsDecision: needsDecision,
-        })),
-        next: nextUpgrade && {
-          kind: nextUpgrade.kind,
-          version: nextUpgrade.version,
-          fixes: nextUpgrade.fixCount,
-          later: nextUpgrade.laterUpgradeCount,
-        },
-        ...toSharingJson(compared, groups.get(compared)),
-      }
-    }),
+    clusters: clusters.map((cluster) => ({
+      ...toClusterJson(cluster),
+      ...toSharingJson(cluster, groups.get(cluster)),
+    })),
     unreadable: importProblems.map(({ file, line, message, hidesNoCluster }) => ({
       file: file.name,
       line,
@@ -239,5 +207,39 @@ function toFleetJson({
     others: unrelatedFileCount,
     files: fileOutcomes.map(({ file, ...outcome }) => ({ file: file.name, ...outcome })),
     otherGaps: unrelatedGapCount,
+  }
+}
+
+/**
+ * Lists the published fields one by one, so that renaming an internal field cannot change the output, and no
+ * internal field with secrets can reach it.
+ */
+function toClusterJson(cluster: AssessedCluster): object {
+  const { nextUpgrade, runningHealth, driftDescription } = cluster
+  const hasRunningState = runningHealth !== null || driftDescription !== null
+  return {
+    state: cluster.upgradeState,
+    name: cluster.name,
+    label: cluster.uniqueLabel,
+    isInstalled: cluster.isInstallerFound,
+    namespace: cluster.namespace,
+    release: cluster.releaseIdInFile,
+    tool: cluster.installerTool,
+    version: cluster.version,
+    headerVersion: cluster.versionFromComment,
+    support: cluster.support,
+    ahead: cluster.laterUpgradeNotes,
+    needsDecision: cluster.needsDecision,
+    ...toSettingsJson(cluster),
+    notChecked: formatInstallerJson(cluster.installerReport).notChecked,
+    file: cluster.file.name || null,
+    running: hasRunningState ? describeRunningState(cluster) : undefined,
+    blockers: cluster.blockers.map(({ title, text, needsDecision }) => ({ title, text, needsDecision })),
+    next: nextUpgrade && {
+      kind: nextUpgrade.kind,
+      version: nextUpgrade.version,
+      fixes: nextUpgrade.fixCount,
+      later: nextUpgrade.laterUpgradeCount,
+    },
   }
 }

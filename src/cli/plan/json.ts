@@ -10,7 +10,7 @@ import type { ChangeDetails } from './change.ts'
 /** The type that the library publishes, plus the fields that only the command line prints. */
 export interface PlanJson extends Omit<Api.Plan, 'ok'> {
   readonly name: string
-  readonly newChartSupport: SupportStatus | null
+  readonly support: SupportStatus | null
   readonly hangsOnHost: boolean
   readonly plan: readonly (Api.Plan['plan'][number] & Required<Pick<PlanStep, 'edits'>>)[]
 }
@@ -55,7 +55,7 @@ export function toPlanJson(change: ChangeDetails): PlanJson {
     from: from.catalog.chartVersion,
     to: to.catalog.chartVersion,
     ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
-    newChartSupport,
+    support: newChartSupport,
     missing,
     assumed,
     identity: [],

@@ -99,7 +99,7 @@ export function findValuesToFill(effective: JsonObject, text: string): readonly 
   ]
 }
 
-/** Sets `isOpen` on the findings that only say that one of these values is missing. */
+/** Sets `isValueToFill` on the findings that only say that one of these values is missing. */
 export function markAsMissing<Finding extends { readonly paths: readonly Path[] }>(
   findings: readonly Finding[],
   valuesToFill: readonly ValueToFill[],
@@ -110,7 +110,7 @@ export function markAsMissing<Finding extends { readonly paths: readonly Path[] 
     : findings.map((finding) => {
         const [path] = finding.paths
         return path !== undefined && missingPaths.has(formatPath(path))
-          ? { ...finding, isOpen: true }
+          ? { ...finding, isValueToFill: true }
           : finding
       })
 }

@@ -42,8 +42,12 @@ const findingsOf = (config: Config, id: string) => viewOf(config).findings.filte
 
 test.each(saved)('the draft, link and address $id open whole', ({ id, draft, link, address }) => {
   expect(toStoredConfig(draftOf(id))).toEqual(draft)
-  for (const { fragment, ...meaning } of [link, address])
-    expect(decodeLink(fragment, defaultConfig)).toMatchObject(meaning)
+  for (const { fragment, ...meaning } of [link, address]) {
+    const decoded = decodeLink(fragment, defaultConfig)
+    // The recordings have the field names of their time.
+    const recordedFields = decoded.ok && { note: decoded.senderNote, missing: decoded.missingContent }
+    expect({ ...decoded, ...recordedFields }).toMatchObject(meaning)
+  }
   expect(decodeLink(encodeAddressBarFragment(draftOf(id), defaultConfig) ?? '', defaultConfig)).toMatchObject(
     {
       config: address.config,

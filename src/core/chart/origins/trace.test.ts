@@ -21,7 +21,7 @@ function chartOf(defaults: JsonObject, templates: Templates, own = true): Loaded
       return manifests ? { ok: true, manifests } : { ok: false, kind: 'fail', message: 'rejected' }
     },
   }
-  return { chart, catalog: { own, chartVersion: '9.9.9' } } as unknown as LoadedChart
+  return { chart, catalog: { userChart: own, chartVersion: '9.9.9' } } as unknown as LoadedChart
 }
 
 const target = { release: { name: 'shop', namespace: 'team', isUpgrade: false }, kubeVersion: '1.35' }

@@ -20,7 +20,7 @@ it.each<[Json, string]>([
 ])('fails like Go to read a.b of %j, and names the parent', async (own, message) => {
   const context = await contextWith(own)
   expect(() => context.getValue('own.a.b')).toThrow(
-    expect.objectContaining({ kind: 'render', message, path: ['own', 'a'] }),
+    expect.objectContaining({ kind: 'render', message, valuesPath: ['own', 'a'] }),
   )
 })
 

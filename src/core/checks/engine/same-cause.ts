@@ -63,7 +63,7 @@ export function mergeWarningsByCause(findings: readonly Finding[]): readonly Fin
 
 /**
  * Checks whether a warning may be hidden. It is always shown if a team added it or insists on it
- * (`isBinding`), or if it asks for a value to fill in (`isOpen`).
+ * (`isBinding`), or if it asks for a value to fill in (`isValueToFill`).
  */
 const isMergeable = ({ severity, teamName, isEnforcedByTeam, isValueToFill }: Finding): boolean =>
   severity === 'warning' && teamName === undefined && !isEnforcedByTeam && !isValueToFill

@@ -69,7 +69,7 @@ test('the output of "helm list" has releases, but no values', async () => {
     release: { name: 'c', namespace: 'team' },
     values: {},
     notes: expect.arrayContaining([
-      expect.objectContaining({ kind: 'not-included', isOpen: true }),
+      expect.objectContaining({ kind: 'not-included', mayHideAnySetting: true }),
     ]) as unknown,
   })
 })

@@ -38,8 +38,8 @@ test.each([
 })
 
 test("the sender's note is trimmed, and a blank one is no note", () => {
-  expect(open({ n: { note: ' a ' } })).toHaveProperty('note', 'a')
-  expect(open({ n: { note: ' \n' } })).not.toHaveProperty('note')
+  expect(open({ n: { note: ' a ' } })).toHaveProperty('senderNote', 'a')
+  expect(open({ n: { note: ' \n' } })).not.toHaveProperty('senderNote')
 })
 
 test('a mark "Not a secret" without a value is dropped', () =>

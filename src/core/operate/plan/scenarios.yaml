@@ -87,7 +87,7 @@ the old etcd is deleted last, after the way back and the proof of the copy:
 an unsupported copy is tried elsewhere, and its backup needs a second virtual cluster:
   change: sqlite to embedded
   installer: {tool: flux}
-  input: {hasOwnFile: true, files: {all: [], wanted: shop.yaml}}
+  input: {hasInstallerFile: true, files: {allFileNames: [], newStateFile: shop.yaml}}
   steps:
     check:
     choose-the-time:
@@ -114,7 +114,7 @@ a database is dumped after the control plane has stopped, and Flux does not inte
 Argo CD stops its syncs for manual steps:
   change: etcd claim grows
   installer: {tool: argo-cd, isAutomatic: true}
-  input: {hasOwnFile: true}
+  input: {hasInstallerFile: true}
   steps:
     check: argocd app get
     automation-off: automatic syncs … kubectl patch
@@ -128,7 +128,7 @@ Argo CD stops its syncs for manual steps:
 an Application without automatic syncs may get them from its set:
   change: etcd claim grows
   installer: {tool: argo-cd}
-  input: {hasOwnFile: true}
+  input: {hasInstallerFile: true}
   steps:
     check:
     automation-check: is paused … kubectl get
@@ -146,7 +146,7 @@ Argo CD keeps its syncs otherwise:
 a wrapper chart has its settings below its key, and unknown names are placeholders:
   change: other user
   installer: {wrapper: vcluster}
-  input: {unknown: [name, namespace]}
+  input: {assumedReleaseFields: [name, namespace]}
   steps:
     correct-1: vcluster.controlPlane.
     check: In all commands, replace NAME, NAMESPACE with
@@ -209,7 +209,7 @@ Terraform changes its own file for each version:
   from: ['0.33', {controlPlane.backingStore.etcd.deploy.enabled: true}]
   to: ['0.35']
   installer: {tool: terraform, areInputsKnown: true}
-  input: {hasOwnFile: true}
+  input: {hasInstallerFile: true}
   steps:
     check:
     choose-the-time:
@@ -352,7 +352,7 @@ a version that rejects the running values is not reached:
 a release before 0.20 is converted first, and no restore leads back to it:
   from: ['0.20']
   to: ['0.20']
-  input: {isOld: true, migrated: [a is now b]}
+  input: {hasLegacyValuesFormat: true, migrationMessages: [a is now b]}
   steps:
     change-file: values.yaml has them migrated
     check: chart 0.19 or earlier
@@ -374,7 +374,7 @@ Standalone replaces its program, and needs no CLI:
   from: ['0.35', &standalone {controlPlane.standalone.enabled: true}]
   to: ['0.36']
   installer: {tool: standalone}
-  input: {unknown: [name, namespace]}
+  input: {assumedReleaseFields: [name, namespace]}
   steps:
     check: In all commands, replace NAME with … current-context … systemctl is-active … get nodes On a control-plane machine … vCluster 0.35.3
     snapshot: Keep a copy … snapshot create
@@ -444,6 +444,6 @@ errors in the new values are fixed before anything runs:
   to: ['0.36', {controlPlane.service: {spec: {type: NodePort}, httpsNodePort: 443}}]
   steps: {fix-errors: '443', <<: *simple}
 
-a harmful value is only corrected: {change: claim shrinks, input: {migrated: [a is now b]}, steps: {change-file: a is now b, correct-1: volumeClaim.size}}
+a harmful value is only corrected: {change: claim shrinks, input: {migrationMessages: [a is now b]}, steps: {change-file: a is now b, correct-1: volumeClaim.size}}
 values that Helm rejects get no commands: {change: k3s kept 033, steps: {fix-values: k3s}}
 a change that would empty the virtual cluster gets no commands: {change: sqlite in pod any change, steps: {tenant-emptied: Do not make this change}}

@@ -39,7 +39,7 @@ describe('the etcd StatefulSet', () => {
     await expect(etcd({ highAvailability: { replicas: 3_000_000_000 } })).rejects.toMatchObject({
       kind: 'render',
       message: expect.stringContaining('10000 members'),
-      path: 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.'),
+      valuesPath: 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.'),
     })
   })
 

@@ -36,6 +36,15 @@ const scheduling = [...paths.controlPlaneStatefulSet, 'scheduling']
 const apart = [...scheduling, 'affinity', 'podAntiAffinity']
 const shortNames: Readonly<Record<string, Path>> = {
   ...paths,
+  controlPlane: paths.controlPlaneStatefulSet,
+  etcd: paths.etcdStatefulSet,
+  replicas: paths.controlPlaneReplicas,
+  dataSource: paths.externalDataSource,
+  k8s: paths.k8sDistro,
+  etcdClaim: paths.etcdVolumeClaim,
+  etcdClaimEnabled: paths.etcdVolumeClaimEnabled,
+  etcdClaimTemplates: paths.etcdVolumeClaimTemplates,
+  dnsReplicas: paths.corednsReplicas,
   distro: ['controlPlane', 'distro'],
   tag: [...paths.k8sDistro, 'image', 'tag'],
   sqlite: [...paths.embeddedDatabase, 'enabled'],
