@@ -4,12 +4,12 @@ import type { Window as HappyWindow } from 'happy-dom'
 import { afterAll, expect, vi } from 'vitest'
 import { defaultConfig } from '../core/index.ts'
 import { FormStep } from './form/form-engine.ts'
-import { dismissNotice } from './base/state/notices.ts'
+import { dismissAllNotices } from './base/state/notices.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import { setReceivedLink } from './base/routing/received-link.ts'
 import { startSession } from './session.ts'
 import { App } from './shell/App.tsx'
-import { openDialog } from './base/state/open-dialog.ts'
+import { closeDialog } from './base/state/open-dialog.ts'
 import { setMoreSectionOpen } from './base/routing/open-fact.ts'
 import { restrictionsFold, setFoldOpen } from './base/routing/open-field.ts'
 import { loadActionsModule, initialiseState } from './base/state/dispatch.ts'
@@ -64,12 +64,12 @@ async function show(
   endSession()
   const { happyDOM } = window as unknown as HappyWindow
   happyDOM.setViewport({ width, height: 900 })
-  openDialog(null)
+  closeDialog()
   setMoreSectionOpen(false)
   setFoldOpen(restrictionsFold, false)
   setReceivedLink(null)
   openOutputTab('values')
-  dismissNotice()
+  dismissAllNotices()
   useWhatIfState.setState(useWhatIfState.getInitialState())
   discardInputs()
   // Assigning `location.hash` would fire an event that a previous page still handles.

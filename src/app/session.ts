@@ -146,7 +146,7 @@ async function keepIfChartAvailable(config: Config | null | undefined): Promise<
 
 async function fillStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
   await applyFirstStart()
-  const resumedWork = userConfig ? { saved: await findLastSavedTime(userConfig) } : null
+  const resumedWork = userConfig ? { savedAtMs: await findLastSavedTime(userConfig) } : null
   setResumedWork(resumedWork)
   await initialiseState(userConfig ?? initialConfig, { undoStack, redoStack: [] })
 }

@@ -3,34 +3,46 @@ import { Button } from '../../ui/Button.tsx'
 import { useDelivery } from '../export/delivery.ts'
 import { messages as exportMessages } from '../export/messages.ts'
 import { downloadParcel } from '../export/save.ts'
-import { downloadFileChange } from './upgrade-files.ts'
-import { readsValuesFile, useFileChange } from './use-file-change.ts'
+import { downloadUserFilePatches } from './upgrade-files.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
+import { useFileChange } from './use-file-change.ts'
+import { readsValuesFile } from './plan-input.ts'
+
+// The download button in the footer of "Apply", the last step of the wizard when the user changes a running
+// virtual cluster.
+
+/** The kind of download that contains the files for the selected installer, such as Helm. */
+const installerFilesKind = 'tool'
 
 /**
- * The footer button of the Apply step, which changes a running virtual cluster. It downloads the patch for
- * the user's files, or the values file that the commands read.
+ * Offers the patches for the user's files if those are open, and otherwise the values file that the commands
+ * read.
  */
-export default function ApplyFoot(): React.JSX.Element | null {
-  // The edit of the user's own files: null if none are open, and undefined while it is computed.
-  const change = useFileChange()
-  // The download for the selected installer (`tool`). `problem` says why it is not available.
-  const { files, problem, request } = useDelivery('tool')
-  if (change === null && readsValuesFile(request.config))
+export default function ApplyFooter(): React.JSX.Element | null {
+  const fileChange = useFileChange()
+  const { files, problem, request } = useDelivery(installerFilesKind)
+  if (fileChange && fileChange.patches.length > 0) {
     return (
-      <Button
-        icon="download"
-        disabled={problem !== null}
-        onClick={() => void downloadParcel('tool', { isChoiceShown: true })}
-      >
-        {problem === null ? exportMessages.download(files) : t`Download the files`}
+      <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
+        {formatPatchesLabel(fileChange)}
       </Button>
     )
-  const [firstPatch, secondPatch] = change?.patches ?? []
-  if (!change || !firstPatch) return null
-  const patchTitle = secondPatch ? t`Download ${change.patches.length} patches` : t`Download the patch`
+  }
+  // The file change is undefined while it is computed, and null if the user has no files open.
+  const shouldOfferValuesFile = fileChange === null && readsValuesFile(request.config)
+  if (!shouldOfferValuesFile) return null
+  const canDownload = problem === null
+  // The step already shows the options for secrets, so the download need not ask for them.
+  const downloadFiles = (): void => void downloadParcel(installerFilesKind, { isChoiceShown: true })
   return (
-    <Button variant="primary" icon="download" onClick={() => void downloadFileChange('patches')}>
-      {change.isPasted ? exportMessages.download(change.patches) : patchTitle}
+    <Button icon="download" disabled={!canDownload} onClick={downloadFiles}>
+      {canDownload ? exportMessages.download(files) : t`Download the files`}
     </Button>
   )
+}
+
+function formatPatchesLabel({ patches, isPasted }: FileChangePlan): string {
+  // No patch would fit a pasted text, so its "patches" are whole new files.
+  if (isPasted) return exportMessages.download(patches)
+  return patches.length > 1 ? t`Download ${patches.length} patches` : t`Download the patch`
 }

@@ -16,62 +16,41 @@ import { readPickedFiles } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
 import type { RunningReleaseState } from '../../core/config.ts'
 
-// To offer a patch for a running virtual cluster, the page needs the files that install it. This panel asks
-// for them. `previous` describes the running release; its `label` is set if it was opened from a folder.
+// To offer a patch for a running virtual cluster, the page needs the files that install it. After a reload or
+// from a link, it has only the values, so this panel asks for the files.
 
-/**
- * Uses the chosen files as the source of the running virtual cluster. False if no cluster in them matches its
- * names, version and values.
- */
-async function adoptUserFiles(files: readonly NamedFile[]): Promise<boolean> {
-  const { findConfiguredCluster } = await import('../../repositories/edit/file-change.ts')
-  const cluster = await findConfiguredCluster(files, getWizardState().config)
-  const { config } = getWizardState()
-  const { previous } = config.cluster
-  if (!cluster || !previous) return false
-  const { importedRelease, uniqueLabel } = cluster
-  const { installer, values } = buildPreviousRelease(
-    importedRelease,
-    previous.chart,
-    config.release,
-    resolveInstaller(config).tool,
-  )
-  // Links and drafts have placeholders instead of secrets, so take the real ones from the files.
-  const { overrides } = withOwnSecrets(config, { ...config, overrides: values })
-  setUserFiles(files)
-  dispatch({
-    type: 'verbatim',
-    patch: { overrides, cluster: { previous: { ...previous, installer, values, label: uniqueLabel } } },
-  })
-  return true
+interface UserFilesChooserProps {
+  readonly runningRelease: RunningReleaseState
 }
 
-/** After a reload or from a link, the page has only the values, and not the files. */
-export function AskForFiles({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
+export function AskForFiles({ runningRelease }: UserFilesChooserProps): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
-  const choose = async (pickedFiles: readonly File[]): Promise<void> => {
+  // The label identifies the release within a folder, so it is set only if a folder was opened.
+  const wasOpenedFromFolder = runningRelease.label !== undefined
+
+  async function handlePickedFiles(pickedFiles: readonly File[]): Promise<void> {
     const files = await readPickedFiles(pickedFiles)
-    if (files) await adoptUserFiles(files).then((isFound) => setHasWrongFiles(!isFound), reportLoadFailure)
+    if (!files) return
+    try {
+      const hasMatchingCluster = await tryOpenUserFiles(files)
+      setHasWrongFiles(!hasMatchingCluster)
+    } catch (error) {
+      reportLoadFailure(error)
+    }
   }
+
   return (
     <Panel className={styles['ask']}>
       <p>
-        {previous.label === undefined
-          ? t`Choose your files to get a patch. Without them, the steps say what to change manually.`
-          : t`Choose your folder again to get a patch. The page never stores your files.`}
+        {wasOpenedFromFolder
+          ? t`Choose your folder again to get a patch. The page never stores your files.`
+          : t`Choose your files to get a patch. Without them, the steps say what to change manually.`}
       </p>
       <div>
-        <FileChooser title={t`Choose a folder`} onChoose={choose} isFolder />
-        <FileChooser title={t`Choose files`} onChoose={choose} />
-        {previous.label !== undefined && (
-          <Button
-            variant="link"
-            onClick={() =>
-              runKeepingFocus(() =>
-                dispatchEdit({ cluster: { previous: { ...previous, label: undefined } } }),
-              )
-            }
-          >
+        <FileChooser title={t`Choose a folder`} onChoose={handlePickedFiles} isFolder />
+        <FileChooser title={t`Choose files`} onChoose={handlePickedFiles} />
+        {wasOpenedFromFolder && (
+          <Button variant="link" onClick={() => runKeepingFocus(() => detachFromFolder(runningRelease))}>
             {t`Continue without them`}
           </Button>
         )}
@@ -84,4 +63,36 @@ export function AskForFiles({ previous }: { readonly previous: RunningReleaseSta
       )}
     </Panel>
   )
+}
+
+/** Makes the release forget that it came from a folder, so that the page stops waiting for that folder. */
+function detachFromFolder(runningRelease: RunningReleaseState): void {
+  dispatchEdit({ cluster: { previous: { ...runningRelease, label: undefined } } })
+}
+
+/**
+ * Uses the files as the source of the running virtual cluster. Returns false if no cluster in them matches
+ * its names, version and values.
+ */
+async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
+  const { findConfiguredCluster } = await import('../../repositories/edit/file-change.ts')
+  const clusterInFiles = await findConfiguredCluster(files, getWizardState().config)
+  // The config is read again, because the user may have edited it during the search.
+  const { config } = getWizardState()
+  const runningRelease = config.cluster.previous
+  if (!clusterInFiles || !runningRelease) return false
+  const { installer, values } = buildPreviousRelease(
+    clusterInFiles.importedRelease,
+    runningRelease.chart,
+    config.release,
+    resolveInstaller(config).tool,
+  )
+  // Links and drafts have placeholders instead of secrets, so take the real ones from the files.
+  const configWithRealSecrets = { ...config, overrides: values }
+  const { overrides } = withOwnSecrets(config, configWithRealSecrets)
+  const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
+  setUserFiles(files)
+  // A `verbatim` action changes only what the patch says, and adapts no related settings.
+  dispatch({ type: 'verbatim', patch: { overrides, cluster: { previous: releaseFromFiles } } })
+  return true
 }

@@ -1,6 +1,5 @@
 import { listChangeEffects, summariseEffect } from '../../core/cluster/changes/index.ts'
 import { groupItems } from '../../core/index.ts'
-import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
@@ -8,91 +7,115 @@ import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel, PanelRow } from '../../ui/Panel.tsx'
 import { useUserFiles } from '../base/state/own-files.ts'
 
-// Several virtual clusters ("relatives") can share a values file. These rows let the user apply a change to
-// only one of them or to all.
+// Several virtual clusters can share a values file. These components let the user apply a change to only the
+// selected one or to all of them, and say what it does to the others.
+
+type ClusterPlan = FileChangePlan['clusterPlans'][number]
+
+interface FleetScopeProps {
+  /** The planned change of the user's files. Nothing is shown while there is none. */
+  readonly fileChange: FileChangePlan | null | undefined
+}
 
 /** More names would not fit on a line. */
-const maxNames = 4
+const maxShownNames = 4
 
-function formatNameList(labels: readonly string[]): string {
-  if (labels.length > maxNames)
-    return t`${labels.slice(0, maxNames).join(', ')} and ${labels.length - maxNames} more`
-  return labels.length > 1 ? t`${labels.slice(0, -1).join(', ')} and ${labels.at(-1) ?? ''}` : labels.join('')
-}
-
-function describeUnchanged(labels: readonly string[]): string {
-  const names = formatNameList(labels)
-  return labels.length === 1 ? t`${names} stays as it is.` : t`${names} stay as they are.`
-}
-
-interface ChangeScopeProps {
-  readonly change: FileChangePlan | null | undefined
-}
-
-/** The rows in a panel of their own, for Apply. */
-export function ChangeScope({ change }: ChangeScopeProps): React.JSX.Element | null {
-  if (!change || change.clusterPlans.length === 0 || change.relativeLabels.length === 0) return null
+/** Puts `FleetScopeRows` into a panel of their own, if they have anything to show. */
+export function ChangeScope({ fileChange }: FleetScopeProps): React.JSX.Element | null {
+  if (!fileChange || !isFileShared(fileChange)) return null
   return (
     <Panel>
-      <ChangeScopeRows change={change} />
+      <ChangeScopeRows fileChange={fileChange} />
     </Panel>
   )
 }
 
-/** Also lists what the change does to the other virtual clusters, grouped by effect. */
-export function ChangeScopeRows({ change }: ChangeScopeProps): React.JSX.Element | null {
-  const { isForAll } = useUserFiles()
-  const [selectedMember, ...otherMembers] = change?.clusterPlans ?? []
-  if (!change || !selectedMember || change.relativeLabels.length === 0) return null
-  const { relativeLabels, reasonAgainstChangingAll } = change
-  const membersByEffect = groupItems(otherMembers, ({ input, plan }) => describeEffects(input, plan))
+/**
+ * Shows the choice between one and all virtual clusters, and below it the effects on the others that change.
+ */
+export function ChangeScopeRows({ fileChange }: FleetScopeProps): React.JSX.Element | null {
+  const { shouldChangeWholeFleet } = useUserFiles()
+  const [selectedPlan, ...otherPlans] = fileChange?.clusterPlans ?? []
+  if (!fileChange || !selectedPlan || !isFileShared(fileChange)) return null
+  const { relativeLabels: otherClusterLabels, reasonAgainstChangingAll } = fileChange
+  const canChangeAll = reasonAgainstChangingAll === null
+  const clusterCount = otherClusterLabels.length + 1
+  const scopeNote = shouldChangeWholeFleet
+    ? t`Each keeps the settings of its own file.`
+    : describeUnchangedClusters(otherClusterLabels)
   return (
     <>
-      <LabelledRow
-        title={t`Applies to`}
-        note={
-          reasonAgainstChangingAll ??
-          (isForAll ? t`Each keeps the settings of its own file.` : describeUnchanged(relativeLabels))
-        }
-      >
+      <LabelledRow title={t`Applies to`} note={reasonAgainstChangingAll ?? scopeNote}>
         <SegmentedControl
           name="scope"
           label={t`Applies to`}
           options={[
-            { value: 'one', label: t`Only ${selectedMember.cluster.uniqueLabel}` },
-            {
-              value: 'all',
-              label: t`All ${relativeLabels.length + 1}`,
-              disabled: reasonAgainstChangingAll !== null,
-            },
+            { value: 'one', label: t`Only ${selectedPlan.cluster.uniqueLabel}` },
+            { value: 'all', label: t`All ${clusterCount}`, disabled: !canChangeAll },
           ]}
-          value={isForAll && reasonAgainstChangingAll === null ? 'all' : 'one'}
-          onChange={(value) => useUserFiles.setState({ isForAll: value === 'all' })}
+          value={shouldChangeWholeFleet && canChangeAll ? 'all' : 'one'}
+          onChange={(scope) => useUserFiles.setState({ shouldChangeWholeFleet: scope === 'all' })}
         />
       </LabelledRow>
-      {[...membersByEffect].map(([effect, members]) => (
-        <PanelRow key={effect}>
-          <p>
-            <b>{formatNameList(members.map(({ cluster }) => cluster.uniqueLabel))}</b>:{' '}
-            {effect === describeEffects(selectedMember.input, selectedMember.plan)
-              ? t`The same effects as for ${selectedMember.cluster.uniqueLabel}.`
-              : effect}
-          </p>
-        </PanelRow>
-      ))}
+      <OtherClusterEffects selectedPlan={selectedPlan} otherPlans={otherPlans} />
     </>
   )
 }
 
-function describeEffects(
-  { runningRelease, newRelease }: PlanInput,
-  { steps, upgrades, findings }: Plan,
-): string {
-  if (steps.length === 0) return t`No changes to the running cluster`
-  const sentences = [
-    ...(upgrades.length === 0 ? [t`This virtual cluster cannot be changed in this way.`] : []),
-    ...listChangeEffects(runningRelease, newRelease).map(({ name }) => summariseEffect(name)),
-    ...[...findings.errors, ...findings.warnings].map(({ message }) => message),
-  ]
-  return [...new Set(sentences)].join(' ')
+interface OtherClusterEffectsProps {
+  readonly selectedPlan: ClusterPlan
+  readonly otherPlans: readonly ClusterPlan[]
+}
+
+/**
+ * Shows what the change does to the other virtual clusters. Those whose effects read the same share a row.
+ */
+function OtherClusterEffects({ selectedPlan, otherPlans }: OtherClusterEffectsProps): React.JSX.Element {
+  const plansByEffectText = groupItems(otherPlans, describeEffects)
+  const rows = [...plansByEffectText].map(([effectText, clusterPlans]) => {
+    const labels = clusterPlans.map(({ cluster }) => cluster.uniqueLabel)
+    const isSameAsSelected = effectText === describeEffects(selectedPlan)
+    return (
+      <PanelRow key={effectText}>
+        <p>
+          <b>{formatNameList(labels)}</b>:{' '}
+          {isSameAsSelected ? t`The same effects as for ${selectedPlan.cluster.uniqueLabel}.` : effectText}
+        </p>
+      </PanelRow>
+    )
+  })
+  return <>{rows}</>
+}
+
+/** Whether the selected virtual cluster has a plan, and shares a file with at least one other. */
+function isFileShared({ clusterPlans, relativeLabels }: FileChangePlan): boolean {
+  return clusterPlans.length > 0 && relativeLabels.length > 0
+}
+
+/** Joins the effects, errors and warnings of one virtual cluster's change into a paragraph. */
+function describeEffects({ input, plan }: ClusterPlan): string {
+  const hasNothingToDo = plan.steps.length === 0
+  if (hasNothingToDo) return t`No changes to the running cluster`
+  const sentences = new Set<string>()
+  const isUpgradeImpossible = plan.upgrades.length === 0
+  if (isUpgradeImpossible) sentences.add(t`This virtual cluster cannot be changed in this way.`)
+  for (const effect of listChangeEffects(input.runningRelease, input.newRelease)) {
+    sentences.add(summariseEffect(effect.name))
+  }
+  for (const finding of [...plan.findings.errors, ...plan.findings.warnings]) {
+    sentences.add(finding.message)
+  }
+  return [...sentences].join(' ')
+}
+
+function describeUnchangedClusters(labels: readonly string[]): string {
+  const names = formatNameList(labels)
+  return labels.length === 1 ? t`${names} stays as it is.` : t`${names} stay as they are.`
+}
+
+/** Returns a text such as `a`, `a, b and c`, or `a, b, c, d and 2 more`. */
+function formatNameList(names: readonly string[]): string {
+  if (names.length <= 1) return names[0] ?? ''
+  if (names.length <= maxShownNames) return t`${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`
+  return t`${names.slice(0, maxShownNames).join(', ')} and ${names.length - maxShownNames} more`
 }

@@ -6,7 +6,8 @@ import { findSettingTitle } from '../base/text/setting-name.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 
-// The layout of the table in Changes. Its columns are what changes, the old and new value, and the effect.
+// The layout of a table that lists changes to a running virtual cluster. Its columns are what changes, the
+// old and new value, and the effect.
 
 /** The children are `tbody` elements. */
 export function ChangeTable({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
@@ -26,33 +27,38 @@ export function ChangeTable({ children }: { readonly children: React.ReactNode }
   )
 }
 
-/** Formats sizes like the form fields: `10 Gi`. */
-const formatSize = (text: string): string =>
-  /^\d+[KMGT]i$/.test(text) ? formatQuantityWithSpace(text) : text
+/** Matches a size with a binary unit, such as `10Gi`. */
+const binarySizePattern = /^\d+[KMGT]i$/
+
+/** Writes a size as the form fields do: `10 Gi`. Other values stay as they are. */
+function formatValue(text: string): string {
+  return binarySizePattern.test(text) ? formatQuantityWithSpace(text) : text
+}
 
 interface ChangeRowProps {
   readonly name: React.ReactNode
   readonly before: string
   readonly after: string
-  /** The effect. */
-  readonly children: React.ReactNode
+  readonly effect: React.ReactNode
 }
 
-/** A value that stays the same is shown once, such as an installer's field that gives a change its effect. */
-export function ChangeRow({ name, before, after, children }: ChangeRowProps): React.JSX.Element {
+/**
+ * A row such as `Volumes | 10 Gi → 20 Gi | its effect`. If both values are equal, the value is shown once.
+ */
+export function ChangeRow({ name, before, after, effect }: ChangeRowProps): React.JSX.Element {
   return (
     <tr>
       <th scope="row">{name}</th>
       <td className={styles['values']}>
         {before !== after && (
           <>
-            {formatSize(before)} <span aria-hidden="true">→</span>
+            {formatValue(before)} <span aria-hidden="true">→</span>
             <VisuallyHidden>{messages.becomes()}</VisuallyHidden>{' '}
           </>
         )}
-        <b>{formatSize(after)}</b>
+        <b>{formatValue(after)}</b>
       </td>
-      <td className={styles['effect']}>{children}</td>
+      <td className={styles['effect']}>{effect}</td>
     </tr>
   )
 }

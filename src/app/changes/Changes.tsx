@@ -24,70 +24,96 @@ import { useInstallerReport } from './use-installer-report.ts'
 import { WhatChanges } from './WhatChanges.tsx'
 import type { RunningReleaseState } from '../../core/config.ts'
 
-// The first step when the user edits a running virtual cluster. It compares the running release (`previous`)
-// with the current configuration, and lists each change with its effect, and then what was not checked.
+// The first step of the wizard when the user edits a running virtual cluster. It compares the running release
+// with the configuration in the form, and lists each change with its effect.
+
+/** The view in which the user says which virtual cluster runs now. */
+const chooseRunningClusterRoute = 'runs-now'
 
 export default function Changes(): React.JSX.Element {
   const release = useWizard((state) => state.config.release)
-  const heading = useStepTitle('start', messages.pageTitle(release.name))
-  // Compares the running values (`from`) with the edited ones (`to`); null while the charts load.
-  const changes = useWizard(({ view }) => view.runningChanges)
-  const previous = useWizard(({ config }) => config.cluster.previous)
+  const headingRef = useStepTitle('start', messages.pageTitle(release.name))
+  // The analysis compares the running values with the new ones. It is null while the charts load.
+  const analysis = useWizard(({ view }) => view.runningChanges)
+  const runningRelease = useWizard(({ config }) => config.cluster.previous)
+  // These two exist only if the user's own files, such as a Flux folder, are open.
   const fileChange = useFileChange()
-  const report = useInstallerReport()
-  const rows = changes ? buildChangeRows(changes.runningRelease, changes.newRelease, changes.effects) : []
+  const installerReport = useInstallerReport()
+
+  const settingRows = analysis
+    ? buildChangeRows(analysis.runningRelease, analysis.newRelease, analysis.effects)
+    : []
+  const hasChangedSettings = settingRows.length > 0
+  const isAcceptedByHelm = analysis?.newRelease.helmRejections.length === 0
+  const shouldShowNewFindings = hasChangedSettings && isAcceptedByHelm
   const loadingNote = <p aria-busy="true">{messages.calculatingChanges()}</p>
   return (
     <div className={styles['changes']}>
-      <h1 ref={heading} tabIndex={-1}>
+      <h1 ref={headingRef} tabIndex={-1}>
         {messages.pageTitle(release.name)}
       </h1>
-      {previous && (
+      {runningRelease && (
         <>
-          <RunningRelease previous={previous} />
+          <RunningReleaseLine runningRelease={runningRelease} />
           <Panel>
-            <TargetVersion previous={previous} />
-            {rows.length > 0 && <ChangeScopeRows change={fileChange} />}
+            <TargetVersion runningRelease={runningRelease} />
+            {hasChangedSettings && <ChangeScopeRows fileChange={fileChange} />}
           </Panel>
         </>
       )}
-      {changes?.hasMissingValues && <UnknownEffect />}
-      {changes ? (
-        <WhatChanges changes={changes} rows={rows} report={report ?? emptyInstallerReport} />
+      {analysis?.hasMissingValues && <UnknownEffect />}
+      {analysis ? (
+        <WhatChanges
+          analysis={analysis}
+          rowsWorstFirst={settingRows}
+          installerReport={installerReport ?? emptyInstallerReport}
+        />
       ) : (
         loadingNote
       )}
-      {previous && rows.length > 0 && changes?.newRelease.helmRejections.length === 0 && (
+      {runningRelease && shouldShowNewFindings && (
         <Suspense fallback={loadingNote}>
-          <NewFindings previous={previous} />
+          <NewFindings runningRelease={runningRelease} />
         </Suspense>
       )}
-      <UncheckedInstallerFields report={report} />
+      <UncheckedInstallerFields report={installerReport} />
       <ReleaseSection />
     </div>
   )
 }
 
-/** Says which version runs, and which tool installed it. */
-function RunningRelease({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
-  const { installer, version = previous.chart } = previous
+/** Says which version runs, and which installer manages it. */
+function RunningReleaseLine({
+  runningRelease,
+}: {
+  readonly runningRelease: RunningReleaseState
+}): React.JSX.Element {
+  const { installer, version: exactVersion, chart: chartMinor } = runningRelease
+  const installerTitle = installerTraitsById[installer?.tool ?? 'helm'].title
   return (
     <p className={styles['running']}>
-      {messages.runningVersionAndInstaller(version, installerTraitsById[installer?.tool ?? 'helm'].title)}
-      <Button variant="link" onClick={() => navigate('runs-now')}>
+      {messages.runningVersionAndInstaller(exactVersion ?? chartMinor, installerTitle)}
+      <Button variant="link" onClick={() => navigate(chooseRunningClusterRoute)}>
         {messages.openAnotherCluster()}
       </Button>
     </p>
   )
 }
 
+/** Records that the release name and namespace are the real ones. The ID `name` stands for both. */
+function confirmReleaseNames(): void {
+  dispatchEdit((config) => confirmFacts(config, ['name']))
+}
+
 /** Asks for the release name and namespace, which the commands need and a values file does not contain. */
 function ReleaseSection(): React.JSX.Element {
   const { name, namespace } = useWizard(({ config }) => config.release)
   const isNameConfirmed = useWizard((state) => state.config.cluster.confirmed?.includes('name') === true)
-  // The first typed letter confirms the name, and must not close the fields.
+  // The section starts open if the name is unconfirmed. That is kept as state, because typing a name confirms
+  // it, and the section must not close while the user types.
   const [isAskingForName, setAskingForName] = useState(!isNameConfirmed)
-  const isOpen = useMoreSectionOpen() || isAskingForName
+  const wasOpenedByUser = useMoreSectionOpen()
+  const isOpen = wasOpenedByUser || isAskingForName
   return (
     <Panel>
       <Fold
@@ -102,10 +128,7 @@ function ReleaseSection(): React.JSX.Element {
         <ReleaseFields />
         {!isNameConfirmed && (
           <p className={styles['confirm']}>
-            <Button
-              size="small"
-              onClick={() => runKeepingFocus(() => dispatchEdit((config) => confirmFacts(config, ['name'])))}
-            >
+            <Button size="small" onClick={() => runKeepingFocus(confirmReleaseNames)}>
               {messages.confirmNames()}
             </Button>
             {messages.confirmNamesHelp()}

@@ -5,7 +5,7 @@ import {
   formatEffectGroupNote,
   formatEffectGroupTitle,
 } from '../../core/cluster/changes/index.ts'
-import { type Finding, isPathPrefix } from '../../core/index.ts'
+import { type Finding, isPathPrefix, type Path } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { Breakable } from '../../ui/Text.tsx'
@@ -17,54 +17,47 @@ import styles from './Changes.module.css'
 import { ChangeRow, SettingLink, WideRow } from './ChangeTable.tsx'
 import { messages } from './messages.ts'
 
-// The rows of the table in Changes for the settings of one group of effects. What holds for the whole group,
-// such as "The API is unavailable for 20 seconds to 2 minutes", is its note, and is said in one row only.
+// The table of changes groups the changed settings by their effect, such as "restarts pods". This file
+// renders the rows of one group.
 
-/**
- * The colour of each group of effects: changes that must be reverted, that are refused, that restart pods,
- * and that apply at once.
- */
 export const groupTones: Readonly<Record<EffectGroup, Tone>> = {
+  // The user must revert the change.
   'take-back': 'error',
+  // The upgrade would be refused.
   refused: 'warning',
+  // The change restarts pods.
   restarts: 'plain',
+  // The change applies immediately.
   'at-once': 'ok',
 }
 
-/**
- * Returns the errors, without those whose first path is the same as, or a parent of, a path of an earlier
- * error.
- */
-function keepFirstErrorPerSetting(findings: readonly Finding[]): readonly Finding[] {
-  const errors = findings.filter(({ severity }) => severity === 'error')
-  return errors.filter(({ paths: [path] }, index) => {
-    if (!path) return true
-    const earlierPaths = errors.slice(0, index).flatMap(({ paths }) => paths)
-    return !earlierPaths.some((earlierPath) => isPathPrefix(path, earlierPath))
-  })
+/** Whether the changes in a group cannot simply be applied. */
+export function isProblemGroup(group: EffectGroup): boolean {
+  return group === 'take-back' || group === 'refused'
 }
 
-interface EffectRowsProps {
-  readonly changes: ChangeAnalysis
+interface EffectGroupRowsProps {
+  readonly analysis: ChangeAnalysis
   readonly group: EffectGroup
   readonly rows: readonly ChangedValueRow[]
 }
 
-export function EffectRows({ changes, group, rows }: EffectRowsProps): React.JSX.Element | null {
+export function EffectRows({ analysis, group, rows }: EffectGroupRowsProps): React.JSX.Element | null {
   const findings = useWizard(({ view }) => view.findings)
   if (rows.length === 0) return null
-  const title = formatEffectGroupTitle(group, changes.effects)
-  const note = changes.hasMissingValues ? '' : formatEffectGroupNote(group, changes.effects)
-  // If Helm rejects the values, show the findings instead of the rows, because they explain why and offer
-  // fixes.
-  const isRejected = group === 'refused' && changes.newRelease.helmRejections.length > 0
-  const errors = isRejected ? keepFirstErrorPerSetting(findings) : []
-  if (errors.length > 0)
+  const groupTitle = formatEffectGroupTitle(group, analysis.effects)
+  // The note holds for the whole group, such as "The API is unavailable for 20 seconds to 2 minutes".
+  const groupNote = analysis.hasMissingValues ? '' : formatEffectGroupNote(group, analysis.effects)
+  const doesHelmFail = analysis.newRelease.helmRejections.length > 0
+
+  // If Helm fails, the errors replace the refused rows, because they explain why and offer fixes.
+  const errors = group === 'refused' && doesHelmFail ? listFirstErrorPerSetting(findings) : []
+  if (errors.length > 0) {
     return (
-      <tbody aria-label={title}>
+      <tbody aria-label={groupTitle}>
         <WideRow>
-          <VerdictLine tone={groupTones[group]}>{title}</VerdictLine>
-          <p>{note}</p>
+          <VerdictLine tone={groupTones[group]}>{groupTitle}</VerdictLine>
+          <p>{groupNote}</p>
           <div className={styles['findings']}>
             {errors.map((finding) => (
               <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
@@ -73,85 +66,122 @@ export function EffectRows({ changes, group, rows }: EffectRowsProps): React.JSX
         </WideRow>
       </tbody>
     )
+  }
+
+  // The note is shown only once, preferably in a row that has no text of its own.
   const rowWithNote = rows.find(({ explanation }) => explanation === '') ?? rows[0]
   return (
-    <tbody aria-label={title}>
-      {rows.map((row) => {
-        const key = row.path?.join('.') ?? ''
-        const effect = (
-          <Effect
-            row={row}
-            groupTitle={title}
-            note={row === rowWithNote ? note : ''}
-            isUnknown={changes.hasMissingValues || changes.newRelease.helmRejections.length > 0}
-          />
-        )
-        return row.isMigratedSetting ? (
-          <WideRow key={`moved ${key}`}>{effect}</WideRow>
-        ) : (
-          <ChangeRow key={key} name={<SettingLink path={row.path} />} before={row.before} after={row.after}>
-            {effect}
-          </ChangeRow>
-        )
-      })}
+    <tbody aria-label={groupTitle}>
+      {rows.map((row) => (
+        <SettingRow
+          key={buildRowKey(row)}
+          row={row}
+          groupTitle={groupTitle}
+          groupNote={row === rowWithNote ? groupNote : ''}
+          isEffectUnknown={analysis.hasMissingValues || doesHelmFail}
+        />
+      ))}
     </tbody>
   )
 }
 
-interface EffectProps {
+/**
+ * Lists the errors, but leaves out one if an earlier error already concerns its setting or a setting below
+ * it.
+ */
+function listFirstErrorPerSetting(findings: readonly Finding[]): readonly Finding[] {
+  const firstErrors: Finding[] = []
+  const reportedPaths: Path[] = []
+  for (const error of findings.filter(({ severity }) => severity === 'error')) {
+    const [mainPath] = error.paths
+    const isReported = mainPath !== undefined && reportedPaths.some((path) => isPathPrefix(mainPath, path))
+    if (!isReported) firstErrors.push(error)
+    reportedPaths.push(...error.paths)
+  }
+  return firstErrors
+}
+
+function buildRowKey({ path, isMigratedSetting }: ChangedValueRow): string {
+  const pathText = path?.join('.') ?? ''
+  return isMigratedSetting ? `moved ${pathText}` : pathText
+}
+
+interface SettingRowProps {
   readonly row: ChangedValueRow
   readonly groupTitle: string
-  /** The note of the group, or empty if another row has it. */
-  readonly note: string
+  /** Empty if another row shows the note. */
+  readonly groupNote: string
   /**
-   * Whether the effects could not be determined: running values are missing, or Helm rejects the new ones.
+   * Whether the effects could not be determined: running values are missing, or Helm fails on the new ones.
    */
-  readonly isUnknown: boolean
+  readonly isEffectUnknown: boolean
 }
 
-/** The effect of a setting that has no sentence of its own. */
-function describePlainEffect(group: EffectGroup, isUnknown: boolean): string {
-  if (isUnknown) return messages.unknownEffectCell()
-  return group === 'at-once' ? messages.appliesImmediately() : messages.appliesWithRestart()
+function SettingRow(props: SettingRowProps): React.JSX.Element {
+  const { row } = props
+  const effect = <EffectCell {...props} />
+  // For a setting that the new version has renamed or removed, the explanation takes the whole row.
+  if (row.isMigratedSetting) return <WideRow>{effect}</WideRow>
+  return (
+    <ChangeRow name={<SettingLink path={row.path} />} before={row.before} after={row.after} effect={effect} />
+  )
 }
 
-function Effect({ row, groupTitle, note, isUnknown }: EffectProps): React.JSX.Element {
-  // `more` has further sentences, `keep` is an action that keeps the old value, and `forward` leads to the
-  // steps for a change that needs them.
-  const { group, explanation, furtherExplanations, keepOldValueFix, upgradeWorkaround } = row
-  const isProblem = group === 'take-back' || group === 'refused'
-  // The explanation of manual steps already says what the title of their group would.
-  const isExplanationTitle = group === 'refused' && upgradeWorkaround === 'steps'
-  const ownText = isExplanationTitle ? note : `${explanation} ${note}`.trim()
-  const text = ownText === '' && !isProblem ? describePlainEffect(group, isUnknown) : ownText
+function EffectCell(props: SettingRowProps): React.JSX.Element {
+  const { row } = props
+  const { headline, text } = describeEffect(props)
   return (
     <>
-      {isProblem && (
-        <VerdictLine tone={groupTones[group]}>{isExplanationTitle ? explanation : groupTitle}</VerdictLine>
-      )}
+      {headline !== null && <VerdictLine tone={groupTones[row.group]}>{headline}</VerdictLine>}
       {text !== '' && <p>{row.isMigratedSetting ? <Breakable text={text} /> : text}</p>}
-      {furtherExplanations.length > 0 && (
+      {row.furtherExplanations.length > 0 && (
         <details>
           <summary>{messages.showMore()}</summary>
-          {furtherExplanations.map((sentence) => (
+          {row.furtherExplanations.map((sentence) => (
             <p key={sentence}>{sentence}</p>
           ))}
         </details>
       )}
-      {(keepOldValueFix || upgradeWorkaround) && (
-        <div className={styles['actions']}>
-          {keepOldValueFix && (
-            <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
-              {keepOldValueFix.title}
-            </Button>
-          )}
-          {upgradeWorkaround && (
-            <Button variant="link" onClick={() => navigate('install')}>
-              {formatWayForwardTitle(upgradeWorkaround)}
-            </Button>
-          )}
-        </div>
-      )}
+      <EffectButtons row={row} />
     </>
+  )
+}
+
+interface EffectDescription {
+  /** A coloured line above the text; null if the change is no problem. */
+  readonly headline: string | null
+  readonly text: string
+}
+
+function describeEffect({ row, groupTitle, groupNote, isEffectUnknown }: SettingRowProps): EffectDescription {
+  // If the change takes manual steps, its explanation would repeat the title of the group, so it replaces
+  // that title.
+  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
+  if (needsManualSteps) return { headline: row.explanation, text: groupNote }
+  const text = `${row.explanation} ${groupNote}`.trim()
+  if (isProblemGroup(row.group)) return { headline: groupTitle, text }
+  if (text !== '') return { headline: null, text }
+  if (isEffectUnknown) return { headline: null, text: messages.unknownEffectCell() }
+  const defaultText = row.group === 'at-once' ? messages.appliesImmediately() : messages.appliesWithRestart()
+  return { headline: null, text: defaultText }
+}
+
+/** Offers to keep the old value, and links to the workaround if a plain upgrade cannot make the change. */
+function EffectButtons({ row }: { readonly row: ChangedValueRow }): React.JSX.Element | null {
+  const { keepOldValueFix, upgradeWorkaround } = row
+  if (!keepOldValueFix && !upgradeWorkaround) return null
+  return (
+    <div className={styles['actions']}>
+      {keepOldValueFix && (
+        <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
+          {keepOldValueFix.title}
+        </Button>
+      )}
+      {upgradeWorkaround && (
+        <Button variant="link" onClick={() => navigate('install')}>
+          {formatWayForwardTitle(upgradeWorkaround)}
+        </Button>
+      )}
+    </div>
   )
 }

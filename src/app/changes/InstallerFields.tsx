@@ -25,7 +25,8 @@ interface ReportProps {
 
 export function chooseInstallerTone(change: InstallerChange): Tone {
   if (isHarmful(change)) return 'error'
-  return change.effect || change.isUnknown ? 'warning' : 'plain'
+  const hasKnownEffect = change.effect !== null
+  return hasKnownEffect || change.isUnknown ? 'warning' : 'plain'
 }
 
 /**
@@ -45,16 +46,19 @@ export function InstallerRows({ changes }: Pick<InstallerReport, 'changes'>): Re
           }
           before={change.before}
           after={change.after}
-        >
-          <VerdictLine tone={chooseInstallerTone(change)}>{change.explanation}</VerdictLine>
-          <small>{formatLocation(change)}</small>
-        </ChangeRow>
+          effect={
+            <>
+              <VerdictLine tone={chooseInstallerTone(change)}>{change.explanation}</VerdictLine>
+              <small>{formatLocation(change)}</small>
+            </>
+          }
+        />
       ))}
     </tbody>
   )
 }
 
-/** The same rows in a table of their own, for Apply. */
+/** Puts `InstallerFieldRows` into a table of their own. */
 export function InstallerEffects({ report }: ReportProps): React.JSX.Element | null {
   if (!report || report.changes.length === 0) return null
   return (
@@ -66,19 +70,21 @@ export function InstallerEffects({ report }: ReportProps): React.JSX.Element | n
   )
 }
 
-const toolsWithFields: readonly InstallerId[] = ['flux', 'argo-cd', 'terraform']
+const installersWithOwnFields: readonly InstallerId[] = ['flux', 'argo-cd', 'terraform']
 
-/** Lists the installer's fields whose effect is not known. */
+/**
+ * Lists the installer's fields that the page does not check, or says that it lacks the files to check any.
+ */
 export function UncheckedInstallerFields({ report }: ReportProps): React.JSX.Element | null {
-  const tool = useWizard(({ config }) => resolveInstaller(config).tool)
-  const areFilesMissing = report === null && toolsWithFields.includes(tool)
+  const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
+  const areFilesMissing = report === null && installersWithOwnFields.includes(installerId)
   const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
   if (!areFilesMissing && !hasUncheckedFields) return null
   return (
     <Group title={getUncheckedFieldsTitle()}>
       <Panel>
         {areFilesMissing && (
-          <PanelRow>{messages.installerFilesNotOpen(installerTraitsById[tool].title)}</PanelRow>
+          <PanelRow>{messages.installerFilesNotOpen(installerTraitsById[installerId].title)}</PanelRow>
         )}
         {report?.uncheckedFields.map((field) => (
           <PanelRow key={`${field.object} ${formatUncheckedField(field)}`} className={styles['field']}>

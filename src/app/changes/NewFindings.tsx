@@ -1,7 +1,13 @@
 import { use, useMemo } from 'react'
 import { migrateRunningOverrides } from '../../core/cluster/changes/index.ts'
 import { type DefectWarning, findTriggeredDefects, derive, runningClusterRuleIds } from '../../core/derive.ts'
-import { coalesceValues, compareMinors, type Finding, chartMinorsNewestFirst } from '../../core/index.ts'
+import {
+  type Catalog,
+  coalesceValues,
+  compareMinors,
+  type Finding,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
@@ -11,98 +17,125 @@ import { messages } from './messages.ts'
 import type { RunningReleaseState, Config } from '../../core/config.ts'
 import { loadCachedChart } from '../compare/render-sides.ts'
 
-// Shows the errors and warnings that a change would add to a running virtual cluster (`previous`), and the
-// known defects of the chart versions that an upgrade passes through.
+// Shows the errors and warnings that a change would add to a running virtual cluster, and the known defects
+// of the chart versions that an upgrade passes through.
 
-/**
- * Returns the findings of the running release. If its chart cannot be loaded, there are none, so that every
- * current finding counts as new.
- */
-function useRunningFindings(config: Config, { chart, values }: RunningReleaseState): readonly Finding[] {
-  const loaded = use(loadCachedChart(chart))
-  return useMemo(() => {
-    const running = { ...config, chart, overrides: values, text: '' }
-    return loaded.ok ? derive(running, loaded.chart, buildPageEnvironment()).findings : []
-  }, [config, chart, values, loaded])
-}
-
-/**
- * Returns the defects that affect neither the running nor the new version, but one in between. Each is mapped
- * to the oldest such version.
- */
-function useDefectsInBetween(
-  { chart, cluster, release }: Config,
-  previous: RunningReleaseState,
-): ReadonlyMap<DefectWarning, string> {
-  const versions = chartMinorsNewestFirst.filter(
-    (minor) => compareMinors(minor, previous.chart) >= 0 && compareMinors(minor, chart) <= 0,
-  )
-  const environment = { kubeVersion: cluster.kubeVersion, namespace: release.namespace }
-  // Request all versions before awaiting the first one. The newest comes first, so in the resulting map the
-  // oldest version of each defect wins.
-  const defects = versions.map(loadCachedChart).flatMap((chartPromise) => {
-    const loaded = use(chartPromise)
-    if (!loaded.ok) return []
-    const { catalog } = loaded.chart
-    const values = coalesceValues(catalog.defaults, migrateRunningOverrides(previous.values, catalog).values)
-    return findTriggeredDefects(catalog.chartVersion, values, environment).map(
-      ({ warning }) => [warning, catalog.minor] as const,
-    )
-  })
-  const defectsAtEnds = defects.filter(([, minor]) => minor === chart || minor === previous.chart)
-  return new Map(defects.filter(([warning]) => !defectsAtEnds.some(([other]) => other === warning)))
-}
-
-/**
- * A moved setting changes the paths of a finding. So a finding is new only if its rule also reports more
- * findings than before.
- */
-function isNewFinding(
-  finding: Finding,
-  currentFindings: readonly Finding[],
-  runningFindings: readonly Finding[],
-): boolean {
-  const keepSameRule = (findings: readonly Finding[]): readonly Finding[] =>
-    findings.filter(({ rule, severity }) => rule === finding.rule && severity === finding.severity)
-  const earlierFindings = keepSameRule(runningFindings)
-  return (
-    keepSameRule(currentFindings).length > earlierFindings.length &&
-    !earlierFindings.some((earlier) => buildFindingKey(earlier) === buildFindingKey(finding))
-  )
-}
-
-/** Findings about the effects of the change are left out, because they have rows of their own. */
 export function NewFindings({
-  previous,
+  runningRelease,
 }: {
-  readonly previous: RunningReleaseState
+  readonly runningRelease: RunningReleaseState
 }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
-  const currentFindings = useWizard(({ view }) => view.findings)
-  const runningFindings = useRunningFindings(config, previous)
-  const findings = currentFindings.filter(
-    (finding) =>
-      finding.severity !== 'info' &&
-      !runningClusterRuleIds.has(finding.rule) &&
-      isNewFinding(finding, currentFindings, runningFindings),
+  const findingsAfter = useWizard(({ view }) => view.findings)
+  const findingsBefore = useRunningFindings(config, runningRelease)
+  const oldestMinorByDefect = useIntermediateDefects(config, runningRelease)
+  const addedFindings = findingsAfter.filter(
+    (finding) => shouldListFinding(finding) && isAddedFinding(finding, { findingsBefore, findingsAfter }),
   )
-  const defects = [...useDefectsInBetween(config, previous)]
-  if (findings.length + defects.length === 0) return null
+  if (addedFindings.length === 0 && oldestMinorByDefect.size === 0) return null
   return (
     <Group title={messages.newFindings()}>
       <div className={styles['findings']}>
-        {findings.map((finding) => (
+        {addedFindings.map((finding) => (
           <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
         ))}
-        {defects.map(([{ title, workaround }, minor]) => (
+        {[...oldestMinorByDefect].map(([defect, chartMinor]) => (
           <FindingNote
-            key={title}
+            key={defect.title}
             severity="warning"
-            title={messages.intermediateVersionDefect(minor, translate(title))}
-            message={translate(workaround)}
+            title={messages.intermediateVersionDefect(chartMinor, translate(defect.title))}
+            message={translate(defect.workaround)}
           />
         ))}
       </div>
     </Group>
+  )
+}
+
+/**
+ * Only errors and warnings are listed. Those about the effects of the change are already in the table of
+ * changes.
+ */
+function shouldListFinding({ severity, rule }: Finding): boolean {
+  const isAboutChangeEffect = runningClusterRuleIds.has(rule)
+  return severity !== 'info' && !isAboutChangeEffect
+}
+
+interface FindingComparison {
+  readonly findingsBefore: readonly Finding[]
+  readonly findingsAfter: readonly Finding[]
+}
+
+/**
+ * Checks whether the change adds a finding. It is not enough that the finding did not exist before, because
+ * an old finding gets new paths if the chart renames its setting. So its rule must also report more than
+ * before.
+ */
+function isAddedFinding(finding: Finding, { findingsBefore, findingsAfter }: FindingComparison): boolean {
+  const hasSameRuleAndSeverity = ({ rule, severity }: Finding): boolean =>
+    rule === finding.rule && severity === finding.severity
+  const similarBefore = findingsBefore.filter(hasSameRuleAndSeverity)
+  const similarAfter = findingsAfter.filter(hasSameRuleAndSeverity)
+  if (similarAfter.length <= similarBefore.length) return false
+  return !similarBefore.some((oldFinding) => buildFindingKey(oldFinding) === buildFindingKey(finding))
+}
+
+/**
+ * Returns the findings of the running release. If its chart cannot be loaded, there are none, so that every
+ * finding counts as added.
+ */
+function useRunningFindings(config: Config, { chart, values }: RunningReleaseState): readonly Finding[] {
+  const loadResult = use(loadCachedChart(chart))
+  return useMemo(() => {
+    if (!loadResult.ok) return []
+    const runningConfig = { ...config, chart, overrides: values, text: '' }
+    const runningView = derive(runningConfig, loadResult.chart, buildPageEnvironment())
+    return runningView.findings
+  }, [config, chart, values, loadResult])
+}
+
+/**
+ * Returns the defects that affect neither the running nor the new chart version, but one in between. Each is
+ * mapped to the oldest minor version that it affects.
+ */
+function useIntermediateDefects(
+  config: Config,
+  runningRelease: RunningReleaseState,
+): ReadonlyMap<DefectWarning, string> {
+  const runningMinor = runningRelease.chart
+  const newMinor = config.chart
+  const minorsNewestFirst = chartMinorsNewestFirst.filter(
+    (minor) => compareMinors(minor, runningMinor) >= 0 && compareMinors(minor, newMinor) <= 0,
+  )
+  // All charts are requested before the first is awaited, so that they load in parallel.
+  const chartPromises = minorsNewestFirst.map(loadCachedChart)
+  const oldestMinorByDefect = new Map<DefectWarning, string>()
+  const defectsOfRunningOrNew = new Set<DefectWarning>()
+  for (const chartPromise of chartPromises) {
+    const loadResult = use(chartPromise)
+    if (!loadResult.ok) continue
+    const { catalog } = loadResult.chart
+    const isRunningOrNew = catalog.minor === runningMinor || catalog.minor === newMinor
+    for (const defect of listDefects(catalog, runningRelease, config)) {
+      // Older versions come later, and overwrite the entry.
+      oldestMinorByDefect.set(defect, catalog.minor)
+      if (isRunningOrNew) defectsOfRunningOrNew.add(defect)
+    }
+  }
+  for (const defect of defectsOfRunningOrNew) oldestMinorByDefect.delete(defect)
+  return oldestMinorByDefect
+}
+
+/** Lists the known defects of one chart version that the running values would trigger. */
+function listDefects(
+  catalog: Catalog,
+  runningRelease: RunningReleaseState,
+  config: Config,
+): readonly DefectWarning[] {
+  const migratedOverrides = migrateRunningOverrides(runningRelease.values, catalog).values
+  const effectiveValues = coalesceValues(catalog.defaults, migratedOverrides)
+  const environment = { kubeVersion: config.cluster.kubeVersion, namespace: config.release.namespace }
+  return findTriggeredDefects(catalog.chartVersion, effectiveValues, environment).map(
+    ({ warning }) => warning,
   )
 }

@@ -7,8 +7,8 @@ import { openReplacementCluster } from '../import/open-release.ts'
 import { CorrectionButton } from './RequiredFixes.tsx'
 import styles from './Changes.module.css'
 
-interface NotInPlaceProps {
-  readonly changes: ChangeAnalysis
+interface CannotUpgradePanelProps {
+  readonly analysis: ChangeAnalysis
   readonly plan: Plan
 }
 
@@ -16,15 +16,16 @@ interface NotInPlaceProps {
  * Shown instead of the upgrade commands if a running virtual cluster cannot be changed in this way. It offers
  * to revert the change, or to start a new virtual cluster.
  */
-export function NotInPlace({ changes, plan }: NotInPlaceProps): React.JSX.Element {
-  const { title: verdict, detail } = changes.describeWorstEffect()
+export function NotInPlace({ analysis, plan }: CannotUpgradePanelProps): React.JSX.Element {
+  const worstEffect = analysis.describeWorstEffect()
   // A step with edits reverts one setting.
-  const revertingSteps = plan.steps.filter(({ edits }) => edits)
+  const revertingSteps = plan.steps.filter(({ edits }) => edits !== undefined)
+  const messageBoxClass = styles['same']
   return (
-    <Panel className={styles['same']}>
-      <VerdictLine tone="error">{verdict}</VerdictLine>
+    <Panel className={messageBoxClass}>
+      <VerdictLine tone="error">{worstEffect.title}</VerdictLine>
       <p>
-        {detail} {t`There are no commands until this change is reverted.`}
+        {worstEffect.detail} {t`There are no commands until this change is reverted.`}
       </p>
       {revertingSteps.map((step) => (
         <p key={step.id}>

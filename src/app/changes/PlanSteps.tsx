@@ -10,94 +10,49 @@ import { Button } from '../../ui/Button.tsx'
 import { type CommandStep, CommandSteps } from '../../ui/Commands.tsx'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 import { messages } from './messages.ts'
-import { downloadFileChange } from './upgrade-files.ts'
+import { downloadChangedUserFiles } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
 
-// Displays the steps of an upgrade plan with their commands.
+// Displays the steps of an upgrade plan. Each step consists of blocks, such as texts and commands, which are
+// converted here to the parts that `CommandSteps` renders.
+
+type StepParts = CommandStep['parts']
 
 /** A script with more lines is folded. */
 const maxUnfoldedLines = 5
 
-/** A check that only reads needs no review, so it is folded sooner. */
-const maxUnfoldedCheckLines = 2
+/** A script that only reads needs no review, so it is folded sooner. */
+const maxUnfoldedReadOnlyLines = 2
 
 /** A longer note does not fit beside the title of its step. */
-const maxHeadNoteLength = 60
+const maxTitleNoteLength = 60
 
-function isLongScript(block: RunbookBlock | undefined): block is RunbookCommandBlock {
-  if (block?.kind !== 'command') return false
-  const isCheck =
-    block.programCalls.length > 0 && block.programCalls.every(({ changeScope }) => changeScope === 'nothing')
-  return block.text.split('\n').length > (isCheck ? maxUnfoldedCheckLines : maxUnfoldedLines)
-}
+/** The IDs of the steps that change the user's files start like this. */
+const editFilesStepPrefix = 'edit-files'
 
-/** Returns the text that leads to a folded script without a title. It becomes the name of that script. */
-function findNamingLead(blocks: readonly RunbookBlock[], scriptIndex: number): string | undefined {
-  const [lead, script] = [blocks[scriptIndex - 1], blocks[scriptIndex]]
-  if (!isLongScript(script) || script.title !== undefined) return undefined
-  return lead?.kind === 'text' && lead.introducesNextBlock ? lead.text.replace(/[:.]$/, '') : undefined
-}
+/** Matches the colon at the end of `Back up etcd:`, or a full stop there. */
+const finalPunctuationPattern = /[:.]$/
 
-/** Returns the note of a step's only command, if it is short enough to stand beside the title. */
-function findHeadNote(blocks: readonly RunbookBlock[]): string | undefined {
-  const commands = blocks.filter((block) => block.kind === 'command')
-  const note = commands.length === 1 ? commands[0]?.note : undefined
-  return note !== undefined && note.length <= maxHeadNoteLength ? note : undefined
-}
-
-/**
- * Converts a step of the plan for display. A step with `edits` asks for a change of settings, which the user
- * makes in the form, so its list of those settings is replaced by a hint.
- */
-function toCommandStep({ id, title, blocks, edits }: PlanStep): CommandStep {
-  const hasPatch = id.startsWith('edit-files') && blocks.some(({ kind }) => kind === 'command')
-  const headNote = hasPatch ? undefined : findHeadNote(blocks)
-  const parts = blocks.flatMap((block, index): CommandStep['parts'] => {
-    if (block.kind === 'text') return findNamingLead(blocks, index + 1) === undefined ? [block.text] : []
-    if (block.kind === 'warning') return [{ warning: block.text }]
-    if (block.kind === 'table') return [block]
-    if (block.kind === 'list') return edits ? [] : block.items
-    const box = { text: block.text, note: headNote === undefined ? block.note : undefined }
-    const name = block.title ?? findNamingLead(blocks, index) ?? title
-    const mutatingCommands = listChangingLines(block)
-    return isLongScript(block) ? [{ ...box, title: name, mutatingCommands }] : [box]
-  })
-  const [firstEdit] = edits ?? []
-  return {
-    title: firstEdit ? `${title}: ${findSettingTitle(firstEdit.path)}` : title,
-    parts: edits ? [...parts, messages.laterStepsDependOnEdit()] : parts,
-    aside: hasPatch ? (
-      <Button variant="link" onClick={() => void downloadFileChange('files')}>
-        {t`Download the files instead`}
-      </Button>
-    ) : (
-      headNote && <p>{headNote}</p>
-    ),
-  }
-}
-
-/** Rollback steps and optional steps are collapsed. */
+/** Shows the required steps. The steps for recovery and the optional ones follow in folded sections. */
 export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }): React.JSX.Element {
-  const forwardSteps = steps.filter((step) => !isRecoveryStep(step))
+  const upgradeSteps = steps.filter((step) => !isRecoveryStep(step))
+  const requiredSteps = upgradeSteps.filter(({ isOptional }) => !isOptional)
+  const optionalSteps = upgradeSteps.filter(({ isOptional }) => isOptional)
   return (
     <>
-      <CommandSteps steps={forwardSteps.filter(({ isOptional }) => !isOptional).map(toCommandStep)} />
+      <CommandSteps steps={requiredSteps.map(toCommandStep)} />
       <FoldedSteps title={t`If it goes wrong`} steps={steps.filter(isRecoveryStep)} />
-      <FoldedSteps
-        title={t`Optional, afterwards`}
-        steps={forwardSteps.filter(({ isOptional }) => isOptional)}
-      />
+      <FoldedSteps title={t`Optional, afterwards`} steps={optionalSteps} />
     </>
   )
 }
 
-function FoldedSteps({
-  title,
-  steps,
-}: {
+interface FoldedStepsProps {
   readonly title: string
   readonly steps: readonly PlanStep[]
-}): React.JSX.Element | null {
+}
+
+function FoldedSteps({ title, steps }: FoldedStepsProps): React.JSX.Element | null {
   if (steps.length === 0) return null
   return (
     <details className={styles['folded']}>
@@ -105,4 +60,86 @@ function FoldedSteps({
       <CommandSteps steps={steps.map(toCommandStep)} />
     </details>
   )
+}
+
+function toCommandStep(step: PlanStep): CommandStep {
+  const commands = step.blocks.filter((block) => block.kind === 'command')
+  // If the step that edits the user's files has a command, that command applies a patch file.
+  const isPatchStep = step.id.startsWith(editFilesStepPrefix) && commands.length > 0
+  const titleNote = isPatchStep ? undefined : findTitleNote(commands)
+  const parts = listStepParts(step, { isNoteBesideTitle: titleNote !== undefined })
+  const noteElement = titleNote && <p>{titleNote}</p>
+  const editedPath = step.edits?.[0]?.path
+  return {
+    title: editedPath ? `${step.title}: ${findSettingTitle(editedPath)}` : step.title,
+    parts: step.edits ? [...parts, messages.laterStepsDependOnEdit()] : parts,
+    aside: isPatchStep ? <DownloadFilesLink /> : noteElement,
+  }
+}
+
+function DownloadFilesLink(): React.JSX.Element {
+  return (
+    <Button variant="link" onClick={() => void downloadChangedUserFiles()}>
+      {t`Download the files instead`}
+    </Button>
+  )
+}
+
+/** Returns the note of a step's only command, if it is short enough to stand beside the title. */
+function findTitleNote(commands: readonly RunbookCommandBlock[]): string | undefined {
+  if (commands.length !== 1) return undefined
+  const note = commands[0]?.note
+  return note !== undefined && note.length <= maxTitleNoteLength ? note : undefined
+}
+
+function listStepParts(
+  step: PlanStep,
+  { isNoteBesideTitle }: { readonly isNoteBesideTitle: boolean },
+): StepParts {
+  return step.blocks.flatMap((block, index): StepParts => {
+    if (block.kind === 'warning') return [{ warning: block.text }]
+    if (block.kind === 'table') return [block]
+    // A step with edits lists settings to change. The user changes them in the form, so the list is left out.
+    if (block.kind === 'list') return step.edits ? [] : block.items
+    if (block.kind === 'text') {
+      const nextBlock = step.blocks[index + 1]
+      const isUsedAsScriptTitle = findTitleFromIntro(block, nextBlock) !== undefined
+      return isUsedAsScriptTitle ? [] : [block.text]
+    }
+    const previousBlock = step.blocks[index - 1]
+    const scriptTitle = block.title ?? findTitleFromIntro(previousBlock, block) ?? step.title
+    return [toCommandPart(block, scriptTitle, isNoteBesideTitle ? undefined : block.note)]
+  })
+}
+
+/**
+ * A short command is shown in full. A long one is folded to its title and the lines that change something.
+ */
+function toCommandPart(
+  command: RunbookCommandBlock,
+  title: string,
+  note: string | undefined,
+): StepParts[number] {
+  if (!isLongScript(command)) return { text: command.text, note }
+  return { text: command.text, note, title, mutatingCommands: listChangingLines(command) }
+}
+
+/**
+ * A folded script needs a title. If it has none, the sentence that introduces it becomes its title:
+ * `Back up etcd:` gives `Back up etcd`. Returns undefined if the two blocks are not such a pair.
+ */
+function findTitleFromIntro(
+  intro: RunbookBlock | undefined,
+  script: RunbookBlock | undefined,
+): string | undefined {
+  const needsTitle = script?.kind === 'command' && script.title === undefined && isLongScript(script)
+  const isIntro = intro?.kind === 'text' && intro.introducesNextBlock
+  return needsTitle && isIntro ? intro.text.replace(finalPunctuationPattern, '') : undefined
+}
+
+function isLongScript({ text, programCalls }: RunbookCommandBlock): boolean {
+  const isReadOnly =
+    programCalls.length > 0 && programCalls.every(({ changeScope }) => changeScope === 'nothing')
+  const lineCount = text.split('\n').length
+  return lineCount > (isReadOnly ? maxUnfoldedReadOnlyLines : maxUnfoldedLines)
 }

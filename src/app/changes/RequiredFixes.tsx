@@ -11,45 +11,22 @@ import { findSettingTitle } from '../base/text/setting-name.ts'
 import { openReplacementCluster } from '../import/open-release.ts'
 import styles from './RequiredFixes.module.css'
 
-// Some steps of a plan ask for a change of the configuration, and not for a command. These controls make that
-// change, or lead to the place for it, so that Apply is never a dead end.
+// Some steps of an upgrade plan ask for a change of the configuration, and not for a command. These controls
+// make that change, or lead to the place for it, so that the user is never stuck in the plan.
 
 /** The steps that list errors of the new values. */
 const errorStepIds: ReadonlySet<string> = new Set(['fix-values', 'fix-errors', 'fix-running'])
 
-const buildSettingLinks = ({ paths: [path] }: Finding) =>
-  path ? [{ title: t`Go to setting`, onClick: () => openField(path) }] : []
-
-/** Makes the edits of a step in the form. Null if the step has none. */
-export function CorrectionButton({
-  step: { title, edits },
-}: {
-  readonly step: PlanStep
-}): React.JSX.Element | null {
-  if (!edits?.[0]) return null
-  return (
-    <Button onClick={() => runKeepingFocus(() => dispatchEdit({ edits }))}>
-      {`${title}: ${findSettingTitle(edits[0].path)}`}
-    </Button>
-  )
-}
-
-export function RequiredFixes({
-  plan: { steps, upgrades, effects },
-}: {
-  readonly plan: Plan
-}): React.JSX.Element | null {
+/** Shows the errors that the user must fix before the upgrade, and buttons for the ways to proceed. */
+export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
   const findings = useWizard(({ view }) => view.findings)
-  const listsErrors = steps.some(({ id }) => errorStepIds.has(id))
-  // A finding with `forward` is about the upgrade itself, and would only lead back to this page.
-  const errors = listsErrors
-    ? findings.filter(({ severity, upgradeWorkaround }) => severity === 'error' && !upgradeWorkaround)
-    : []
-  const corrections = steps.filter(({ edits }) => edits)
-  const isStopped = upgrades.length === 0
-  // The step for an effect that no setting avoids has the ID of that effect.
-  const needsNewCluster = isStopped && effects.some(({ name }) => steps.some(({ id }) => id === name))
-  const hasButtons = isStopped || corrections.length > 0
+  const hasErrorStep = plan.steps.some(({ id }) => errorStepIds.has(id))
+  const errors = hasErrorStep ? findings.filter(isErrorInValues) : []
+  const stepsWithFix = plan.steps.filter(({ edits }) => edits !== undefined)
+  // A plan contains no upgrade command if the change cannot be made as it is.
+  const isBlocked = plan.upgrades.length === 0
+  const needsNewCluster = isBlocked && hasUnavoidableEffect(plan)
+  const hasButtons = isBlocked || stepsWithFix.length > 0
   if (errors.length === 0 && !hasButtons) return null
   return (
     <div className={styles['fixes']}>
@@ -58,17 +35,49 @@ export function RequiredFixes({
       ))}
       {hasButtons && (
         <div className={styles['buttons']}>
-          {corrections.map((step) => (
+          {stepsWithFix.map((step) => (
             <CorrectionButton key={step.id} step={step} />
           ))}
           {needsNewCluster && (
             <Button onClick={openReplacementCluster}>{t`Start a new cluster with these values`}</Button>
           )}
-          {isStopped && (
+          {isBlocked && (
             <ButtonLink href="#start">{t`Revert a change, or choose another version`}</ButtonLink>
           )}
         </div>
       )}
     </div>
   )
+}
+
+/** A button that makes the edits of a step in the form. Nothing is shown if the step has none. */
+export function CorrectionButton({ step }: { readonly step: PlanStep }): React.JSX.Element | null {
+  const { title, edits = [] } = step
+  const [firstEdit] = edits
+  if (!firstEdit) return null
+  return (
+    <Button onClick={() => runKeepingFocus(() => dispatchEdit({ edits }))}>
+      {`${title}: ${findSettingTitle(firstEdit.path)}`}
+    </Button>
+  )
+}
+
+/** An error with an upgrade workaround is about the upgrade itself, and would only lead back to this plan. */
+function isErrorInValues({ severity, upgradeWorkaround }: Finding): boolean {
+  return severity === 'error' && !upgradeWorkaround
+}
+
+/**
+ * Checks whether the change has an effect that no setting can avoid. The plan gives such an effect a step of
+ * its own, whose ID is the name of the effect.
+ */
+function hasUnavoidableEffect({ steps, effects }: Plan): boolean {
+  const stepIds = new Set(steps.map(({ id }) => id))
+  return effects.some(({ name }) => stepIds.has(name))
+}
+
+function buildSettingLinks({ paths }: Finding) {
+  const [mainPath] = paths
+  if (!mainPath) return []
+  return [{ title: t`Go to setting`, onClick: () => openField(mainPath) }]
 }

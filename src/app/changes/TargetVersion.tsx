@@ -22,84 +22,120 @@ import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 import type { RunningReleaseState, Config } from '../../core/config.ts'
 
-// The row of Changes that chooses the vCluster version to upgrade to, and says which one is recommended.
+// The row in which the user selects the vCluster version to upgrade to. It also says which one is
+// recommended.
 
-/** Option for the latest patch release of the running minor version. */
-const latestPatch = 'patch'
+interface VersionOption {
+  readonly value: string
+  readonly label: string
+}
 
-export function TargetVersion({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
-  const id = useId()
+/** The value of the option that upgrades to the latest patch release of the running minor version. */
+const latestPatchOption = 'patch'
+
+export function TargetVersion({
+  runningRelease,
+}: {
+  readonly runningRelease: RunningReleaseState
+}): React.JSX.Element {
+  const selectId = useId()
   const config = useWizard((state) => state.config)
-  const chart = useQueuedAnswer('chart') ?? config.chart
+  // A chart ID is a minor version such as `0.36`, or the ID of a chart package that the user supplied. A
+  // selection is queued until it can be applied, but is shown at once.
+  const selectedChartId = useQueuedAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
-  const packageOptions = isPackageId(chart) ? [{ value: chart, label: formatChartTitle(chart) }] : []
-  const recommendedChart = recommendChartMinor(config)
-  const isUpgradeRecommended = !isPackageId(chart) && compareMinors(recommendedChart, chart) > 0
-  // The latest patch is no chart of its own: it is the running minor version with `isPatched` set.
-  const choose = (value: string): void => {
-    const isPatched = value === latestPatch
-    dispatch(
-      [
-        { type: 'edit', patch: { cluster: { previous: { ...previous, isPatched } } } },
-        { type: 'answer', control: 'chart', answer: isPatched ? previous.chart : value },
-      ],
-      { controlId: 'chart' },
-    )
-  }
-  const chooseRecommended = (): void => {
+  const isPackage = isPackageId(selectedChartId)
+  const packageOptions = isPackage
+    ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
+    : []
+  const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
+  const recommendedMinor = recommendChartMinor(config)
+  const isUpgradeRecommended = !isPackage && compareMinors(recommendedMinor, selectedChartId) > 0
+  const adviceId = `${selectId}-advice`
+
+  function selectRecommendedVersion(): void {
     // The button disappears after the click, so move the focus to the select.
-    document.getElementById(id)?.focus()
-    choose(recommendedChart)
+    document.getElementById(selectId)?.focus()
+    selectVersion(recommendedMinor, runningRelease)
   }
+
   return (
     <LabelledRow
       title={messages.targetVersion()}
-      htmlFor={id}
+      htmlFor={selectId}
       note={
         <>
-          <span id={`${id}-advice`}>{describeUpgradeAdvice(config)}</span>{' '}
+          <span id={adviceId}>{describeUpgradeAdvice(config)}</span>{' '}
           {isUpgradeRecommended && (
-            <Button variant="link" onClick={chooseRecommended}>
-              {messages.upgradeTo(recommendedChart)}
+            <Button variant="link" onClick={selectRecommendedVersion}>
+              {messages.upgradeTo(recommendedMinor)}
             </Button>
           )}
         </>
       }
     >
       <SelectInput
-        id={id}
+        id={selectId}
         className={styles['target']}
-        aria-describedby={`${id}-advice`}
-        value={chart === previous.chart && previous.isPatched ? latestPatch : chart}
-        options={[...packageOptions, ...listTargetVersions(previous, catalog, config)]}
-        onChange={({ target }) => choose(target.value)}
+        aria-describedby={adviceId}
+        value={isLatestPatchSelected ? latestPatchOption : selectedChartId}
+        options={[...packageOptions, ...listVersionOptions(runningRelease, catalog, config)]}
+        onChange={(event) => selectVersion(event.target.value, runningRelease)}
       />
     </LabelledRow>
   )
 }
 
 /**
- * Available targets: other minor versions, and the latest patch release of the running one unless it is
- * already installed.
+ * Stores the selected option. The latest patch has no chart ID of its own: the config keeps the running minor
+ * version, and a flag on the running release asks for the patch.
  */
-function listTargetVersions(
-  { chart, version }: RunningReleaseState,
+function selectVersion(optionValue: string, runningRelease: RunningReleaseState): void {
+  const shouldUpgradeToPatch = optionValue === latestPatchOption
+  const chartId = shouldUpgradeToPatch ? runningRelease.chart : optionValue
+  const patchFlagEdit = { cluster: { previous: { ...runningRelease, isPatched: shouldUpgradeToPatch } } }
+  dispatch(
+    [
+      { type: 'edit', patch: patchFlagEdit },
+      { type: 'answer', control: 'chart', answer: chartId },
+    ],
+    // The side effects of both actions are recorded for this control.
+    { controlId: 'chart' },
+  )
+}
+
+/**
+ * Lists one option for each minor version. The running one has two if a newer patch release exists: that
+ * release, and the version that runs.
+ */
+function listVersionOptions(
+  runningRelease: RunningReleaseState,
   catalog: Catalog,
   config: Config,
-): readonly { readonly value: string; readonly label: string }[] {
-  const { chartVersion } = getLatestPatchCatalog(catalog)
-  const hasPatch =
-    catalog.minor === chart &&
-    version !== undefined &&
-    version !== chartVersion &&
-    !isLaterPatch(version, chartVersion)
-  return chartMinorsNewestFirst.flatMap((minor) => {
-    const label = (text: string): string =>
-      [text, describeChartSupport(minor, config)].filter(Boolean).join(', ')
-    if (!hasPatch || minor !== chart) return [{ value: minor, label: label(minor) }]
-    return [
-      { value: latestPatch, label: label(chartVersion) },
-      { value: minor, label: version },
-    ]
-  })
+): readonly VersionOption[] {
+  const { chart: runningMinor, version: runningVersion } = runningRelease
+  const latestPatchVersion = getLatestPatchCatalog(catalog).chartVersion
+  const isRunningMinorSelected = catalog.minor === runningMinor
+  const canOfferPatch =
+    isRunningMinorSelected &&
+    runningVersion !== undefined &&
+    isBehindPatch(runningVersion, latestPatchVersion)
+  const options: VersionOption[] = []
+  for (const minor of chartMinorsNewestFirst) {
+    const supportText = describeChartSupport(minor, config)
+    const formatLabel = (version: string): string => (supportText ? `${version}, ${supportText}` : version)
+    if (canOfferPatch && minor === runningMinor) {
+      options.push(
+        { value: latestPatchOption, label: formatLabel(latestPatchVersion) },
+        { value: minor, label: runningVersion },
+      )
+    } else {
+      options.push({ value: minor, label: formatLabel(minor) })
+    }
+  }
+  return options
+}
+
+function isBehindPatch(version: string, patchVersion: string): boolean {
+  return version !== patchVersion && !isLaterPatch(version, patchVersion)
 }

@@ -4,17 +4,21 @@ import { navigate } from '../base/routing/route.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 
+/** The view in which the user pastes the values of the virtual cluster that runs now. */
+const runningValuesRoute = 'runs-now'
+
 /**
- * Shown instead of the effects of a change if the page was opened from a URL that left out some values, so
- * that they cannot be determined. It asks for the running values.
+ * Asks for the running values if the page was opened from a URL that left some of them out. The effects of a
+ * change cannot be determined without them, so this panel takes their place.
  */
 export function UnknownEffect(): React.JSX.Element {
+  const messageBoxClass = styles['same']
   return (
-    <Panel className={styles['same']}>
+    <Panel className={messageBoxClass}>
       <VerdictLine tone="warning">{messages.unknownEffectTitle()}</VerdictLine>
       <p>
         {messages.omittedValuesWarning()}{' '}
-        <Button variant="link" onClick={() => navigate('runs-now')}>
+        <Button variant="link" onClick={() => navigate(runningValuesRoute)}>
           {messages.pasteRunning()}
         </Button>
       </p>

@@ -1,38 +1,31 @@
-import { useEffect, useId, useMemo } from 'react'
-import { useForm } from 'react-hook-form'
-import * as z from 'zod/mini'
+import { useEffect, useMemo } from 'react'
 import { type ChangeAnalysis, findUpgradeWorkaround } from '../../core/cluster/changes/index.ts'
-import { parseKubeVersion } from '../../core/index.ts'
 import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
-import { t } from '../../i18n/index.ts'
 import { planManualUpgrade } from '../../repositories/edit/describe-edits.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
-import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
-import { TextInput } from '../../ui/Field.tsx'
-import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openOutputTab, getOutputTab } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
 import { UseSecret } from '../export/UseSecret.tsx'
 import { AskForFiles } from './AskForFiles.tsx'
 import { ChangeScope } from './ChangeScope.tsx'
-import { describePlan } from './describe-plan.ts'
 import { PlanSteps } from './PlanSteps.tsx'
 import { InstallerEffects } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
 import { NotInPlace } from './NotInPlace.tsx'
 import { RequiredFixes } from './RequiredFixes.tsx'
 import { UnknownEffect } from './UnknownEffect.tsx'
-import { buildPullRequestText, downloadUpgradeValues } from './upgrade-files.ts'
-import { buildPagePlanInput, readsValuesFile, useFileChange } from './use-file-change.ts'
+import { buildPullRequestText } from './upgrade-files.ts'
+import { useFileChange } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import styles from './UpgradePane.module.css'
-import type { Config } from '../../core/config.ts'
+import { UpgradeSummary, UpgradeVersionSequence } from './UpgradeOverview.tsx'
+import { HostVersionQuestion, InstallVersionQuestion } from './UpgradeQuestions.tsx'
+import type { Config, RunningReleaseState } from '../../core/config.ts'
+import { readsValuesFile, buildPagePlanInput } from './plan-input.ts'
 
-// The content of the Apply step: the steps that take a running virtual cluster to the current configuration.
-// `changes` compares the two configurations; `change` is the edit of the user's own files, if they are open.
+// The content of "Apply", the last page of the wizard when the user changes a running virtual cluster. It
+// shows the plan that takes the running release to the configuration in the form.
 
 interface UpgradePaneProps {
   /**
@@ -42,227 +35,151 @@ interface UpgradePaneProps {
   readonly secrets: React.ReactNode
 }
 
-/** Shows corrections first, then commands with the real names. */
+/** The output tab that shows the diff of the user's files. */
+const yourFilesTabId = 'tool'
+
 export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.Element {
-  const changes = useWizard(({ view }) => view.runningChanges)
+  // The analysis compares the running values with the new ones.
+  const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
-  const change = useFileChange()
-  const report = useInstallerReport()
-  useYourFilesTab(Boolean(change))
-  const { previous } = config.cluster
-  // A virtual cluster that was opened from files (it has a `label`) gets no steps until they are open again.
-  const hasSteps = change !== undefined && (change !== null || previous?.label === undefined)
+  // This is the resulting edit of the user's own files: undefined while it is computed, null if none are
+  // open.
+  const fileChange = useFileChange()
+  const installerReport = useInstallerReport()
+  const areUserFilesOpen = Boolean(fileChange)
+  useYourFilesTab(areUserFilesOpen)
   const plan = useMemo(
-    () =>
-      changes && !changes.hasMissingValues && hasSteps ? planUpgradeSteps(changes, config, change) : null,
-    [changes, config, change, hasSteps],
+    () => planUpgradeIfPossible(analysis, config, fileChange),
+    [analysis, config, fileChange],
   )
-  // `change` is undefined while it is computed, and null if no files are open.
-  if (!changes || !previous || change === undefined)
+
+  const runningRelease = config.cluster.previous
+  if (!analysis || !runningRelease || fileChange === undefined) {
     return <p aria-busy="true">{messages.calculatingChanges()}</p>
-  if (changes.hasMissingValues) return <UnknownEffect />
+  }
+  if (analysis.hasMissingValues) return <UnknownEffect />
+
+  const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
+  const areFilesEditedAutomatically = fileChange?.instructions.length === 0
+  const panelWithoutUserFiles = readsValuesFile(config) ? (
+    secrets
+  ) : (
+    <AskForFiles runningRelease={runningRelease} />
+  )
   return (
     <div className={styles['pane']}>
-      {plan && !isPlanBlocked(changes, plan) && <PlanSummary plan={plan} change={change} />}
-      <InstallerEffects report={report} />
-      {!change && (readsValuesFile(config) ? secrets : <AskForFiles previous={previous} />)}
-      {change?.instructions.length !== 0 && <UseSecret />}
-      <ChangeScope change={change} />
-      {plan && <UpgradePath changes={changes} config={config} change={change} plan={plan} />}
+      {plan && !isUpgradeImpossible(analysis, plan) && <UpgradeSummary plan={plan} otherPlans={otherPlans} />}
+      <InstallerEffects report={installerReport} />
+      {!areUserFilesOpen && panelWithoutUserFiles}
+      {/* This offers to replace the passwords in the values with references to a Secret. */}
+      {!areFilesEditedAutomatically && <UseSecret />}
+      <ChangeScope fileChange={fileChange} />
+      {plan && (
+        <PlanSection
+          analysis={analysis}
+          plan={plan}
+          fileChange={fileChange}
+          runningRelease={runningRelease}
+        />
+      )}
     </div>
   )
 }
 
-/** Switches the output from the values to the tab "Your files" while the Apply step is open. */
-function useYourFilesTab(hasFiles: boolean): void {
+/** Switches the output from the values to the tab "Your files" for as long as this page is shown. */
+function useYourFilesTab(areUserFilesOpen: boolean): void {
   useEffect(() => {
-    if (!hasFiles || getOutputTab() !== 'values') return undefined
-    openOutputTab('tool')
+    if (!areUserFilesOpen || getOutputTab() !== 'values') return undefined
+    openOutputTab(yourFilesTabId)
     return () => {
-      if (getOutputTab() === 'tool') openOutputTab('values')
+      if (getOutputTab() === yourFilesTabId) openOutputTab('values')
     }
-  }, [hasFiles])
+  }, [areUserFilesOpen])
 }
 
-interface UpgradePathProps {
-  readonly changes: ChangeAnalysis
-  readonly config: Config
-  readonly change: FileChangePlan | null
-  readonly plan: Plan
+/** Returns the plan of the selected virtual cluster; null while something that it depends on is missing. */
+function planUpgradeIfPossible(
+  analysis: ChangeAnalysis | null,
+  config: Config,
+  fileChange: FileChangePlan | null | undefined,
+): Plan | null {
+  if (!analysis || analysis.hasMissingValues || fileChange === undefined) return null
+  // Only a release from a folder has a label. It gets no plan until that folder is open again.
+  const isWaitingForFolder = fileChange === null && config.cluster.previous?.label !== undefined
+  if (isWaitingForFolder) return null
+  const selectedClusterPlan = fileChange?.clusterPlans[0]
+  if (fileChange && selectedClusterPlan) {
+    // The user sees the merged steps of all virtual clusters that the edit affects.
+    return { ...selectedClusterPlan.plan, stepsForDisplay: fileChange.steps }
+  }
+  const planInput = buildPagePlanInput(analysis, config)
+  return readsValuesFile(config) ? buildPlan(planInput) : planManualUpgrade(planInput)
 }
 
 /**
- * Uses the plan for the user's files if they are open. `members` are the virtual clusters that the edit
- * affects, the selected one first.
+ * Whether no command can make the change. It takes a new virtual cluster, so the plan either has no upgrade,
+ * or gets to one only by reverting settings.
  */
-function planUpgradeSteps(changes: ChangeAnalysis, config: Config, change: FileChangePlan | null): Plan {
-  const [firstMember] = change?.clusterPlans ?? []
-  if (change && firstMember) return { ...firstMember.plan, stepsForDisplay: change.steps }
-  const input = buildPagePlanInput(changes, config)
-  return readsValuesFile(config) ? buildPlan(input) : planManualUpgrade(input)
+function isUpgradeImpossible({ effects }: ChangeAnalysis, plan: Plan): boolean {
+  const needsNewCluster = effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster')
+  if (!needsNewCluster) return false
+  return plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits !== undefined)
 }
 
-/** Whether the change needs a new cluster, and the plan has no upgrade or asks to edit settings first. */
-const isPlanBlocked = ({ effects }: ChangeAnalysis, plan: Plan): boolean =>
-  effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster') &&
-  (plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits))
-
-/** Says what changes and what restarts. */
-function PlanSummary({ plan, change }: Pick<UpgradePathProps, 'plan' | 'change'>): React.JSX.Element | null {
-  const otherPlans = change?.clusterPlans.slice(1).map((member) => member.plan)
-  const summary = describePlan(plan, otherPlans)
-  if (summary === '') return null
-  return (
-    <p className={styles['summary']}>
-      {summary} <ReleaseNotes plan={plan} />
-    </p>
-  )
+interface PlanBodyProps {
+  readonly analysis: ChangeAnalysis
+  readonly plan: Plan
+  readonly fileChange: FileChangePlan | null
 }
 
-function UpgradePath({ changes, config, change, plan }: UpgradePathProps): React.JSX.Element {
-  const needsInstallVersion = changes.effects.some(({ name }) => name === 'store-perhaps-unchecked')
-  const isBlocked = isPlanBlocked(changes, plan)
-  function renderSteps(): React.JSX.Element {
-    if (isBlocked) return <NotInPlace changes={changes} plan={plan} />
-    if (plan.steps.length === 0) return <p className={styles['none']}>{messages.nothingToDo()}</p>
-    return (
-      <>
-        {/* The fixes stand next to the steps that ask for them, which come first in a long plan. */}
-        {plan.upgrades.length > 0 && <RequiredFixes plan={plan} />}
-        <PlanSteps steps={plan.stepsForDisplay} />
-        {plan.upgrades.length === 0 && <RequiredFixes plan={plan} />}
-        <div>
-          <CopyButton
-            variant="plain"
-            label={messages.copyForPullRequest()}
-            getText={() => buildPullRequestText(changes, plan, change)}
-          />
-        </div>
-      </>
-    )
-  }
+interface PlanSectionProps extends PlanBodyProps {
+  readonly runningRelease: RunningReleaseState
+}
+
+/** Shows the questions on which the plan depends, and then the plan, or the reason why there is none. */
+function PlanSection({ analysis, plan, fileChange, runningRelease }: PlanSectionProps): React.JSX.Element {
+  // This effect means that the backing store changes, and that the outcome depends on the version of the
+  // first install.
+  const needsInstallVersion = analysis.effects.some(({ name }) => name === 'store-perhaps-unchecked')
+  const canUpgrade = !isUpgradeImpossible(analysis, plan)
+  const hasIntermediateVersions = plan.intermediateUpgrades.length > 0
   return (
     <>
-      {needsInstallVersion && <InstallVersionQuestion config={config} />}
+      {needsInstallVersion && <InstallVersionQuestion runningRelease={runningRelease} />}
       {plan.dependsOnHostVersion && <HostVersionQuestion />}
-      {!isBlocked && plan.intermediateUpgrades.length > 0 && <UpgradeStops changes={changes} plan={plan} />}
-      {renderSteps()}
+      {canUpgrade && hasIntermediateVersions && (
+        <UpgradeVersionSequence runningVersion={analysis.runningRelease.catalog.chartVersion} plan={plan} />
+      )}
+      {canUpgrade ? (
+        <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} />
+      ) : (
+        <NotInPlace analysis={analysis} plan={plan} />
+      )}
     </>
   )
 }
 
 /**
- * Links to the release notes of each version on the upgrade path. A new minor version also gets those of its
- * `.0` release.
+ * Shows the steps of the plan, the fixes that they ask for, and a button that copies a description for a pull
+ * request.
  */
-function ReleaseNotes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
-  const versions = plan.upgrades.flatMap(({ from: { catalog: from }, to: { catalog: to } }) => {
-    // A chart that the user supplied (`own`) has no release notes on GitHub.
-    if (to.userChart || from.chartVersion === to.chartVersion) return []
-    return from.minor === to.minor ? [to.chartVersion] : [`${to.minor}.0`, to.chartVersion]
-  })
-  if (versions.length === 0) return null
+function PlanBody({ analysis, plan, fileChange }: PlanBodyProps): React.JSX.Element {
+  if (plan.steps.length === 0) return <p className={styles['none']}>{messages.nothingToDo()}</p>
+  // A plan with upgrades is long and starts with the steps that ask for fixes, so the fixes go above it.
+  // Otherwise they go below.
+  const areFixesAboveSteps = plan.upgrades.length > 0
   return (
-    <span>
-      {t`Release notes:`}
-      {[...new Set(versions)].map((version) => (
-        <a
-          key={version}
-          href={`https://github.com/loft-sh/vcluster/releases/tag/v${encodeURIComponent(version)}`}
-          target="_blank"
-          rel="noreferrer"
-        >
-          {version}
-        </a>
-      ))}
-    </span>
-  )
-}
-
-interface StopsProps {
-  readonly changes: ChangeAnalysis
-  readonly plan: Plan
-}
-
-/** The upgrade path on one line, with the files that the commands use. */
-function UpgradeStops({ changes, plan }: StopsProps): React.JSX.Element {
-  const versionNames = [
-    changes.runningRelease.catalog.chartVersion,
-    ...plan.upgrades
-      .filter(({ isOptional }) => !isOptional)
-      .map(({ targetVersionLabel }) => targetVersionLabel),
-  ].filter(Boolean)
-  return (
-    <section className={styles['stops']} aria-label={messages.intermediateVersions()}>
+    <>
+      {areFixesAboveSteps && <RequiredFixes plan={plan} />}
+      <PlanSteps steps={plan.stepsForDisplay} />
+      {!areFixesAboveSteps && <RequiredFixes plan={plan} />}
       <div>
-        <b>{versionNames.join(' → ')}</b>
-        {plan.files.length > 0 && (
-          <Button size="small" icon="download" onClick={() => void downloadUpgradeValues(plan)}>
-            {messages.downloadChangedValues()}
-          </Button>
-        )}
+        <CopyButton
+          variant="plain"
+          label={messages.copyForPullRequest()}
+          getText={() => buildPullRequestText(analysis, plan, fileChange)}
+        />
       </div>
-    </section>
-  )
-}
-
-const hostSchema = z.object({
-  kubeVersion: z.string().check(
-    z.trim(),
-    z.refine((text) => parseKubeVersion(text)),
-  ),
-})
-
-/** Asks for the host version, which the virtual cluster follows on part of the path. */
-function HostVersionQuestion(): React.JSX.Element {
-  const id = useId()
-  // Leaving the field submits it, so an error must not take the focus back.
-  const { register, handleSubmit } = useForm({
-    resolver: createSchemaResolver(hostSchema),
-    shouldFocusError: false,
-  })
-  const submit = handleSubmit((cluster) => dispatchEdit({ cluster }))
-  return (
-    <div className={styles['question']}>
-      <label htmlFor={id}>{messages.hostVersionQuestion()}</label>
-      <p>{messages.hostVersionHelp()}</p>
-      <TextInput
-        id={id}
-        mono
-        placeholder="1.35"
-        {...register('kubeVersion', { onBlur: () => void submit() })}
-        onKeyDown={(event) => event.key === 'Enter' && void submit()}
-      />
-    </div>
-  )
-}
-
-/**
- * Asks when the cluster was installed: it determines whether a different store is rejected or starts empty.
- */
-function InstallVersionQuestion({ config }: { readonly config: Config }): React.JSX.Element | null {
-  const id = useId()
-  const { previous } = config.cluster
-  if (!previous) return null
-  // The exact version is not asked for: 0.32 stands for any installation that is old enough.
-  const setCreated = (created: string): void =>
-    dispatchEdit({
-      cluster: { previous: { ...previous, created: created === 'yes' ? '0.32' : previous.chart } },
-    })
-  return (
-    <div className={styles['question']}>
-      <b id={id}>{messages.installedBeforeQuestion()}</b>
-      <p>{messages.installedBeforeHelp()}</p>
-      <SegmentedControl
-        name="created"
-        labelledBy={id}
-        options={[
-          { value: 'yes', label: messages.yes() },
-          { value: 'no', label: messages.no() },
-        ]}
-        value={null}
-        onChange={setCreated}
-      />
-    </div>
+    </>
   )
 }

@@ -9,75 +9,88 @@ import {
 import { findInstallerHeadline, type InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
-import { Panel, PanelRow, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import styles from './Changes.module.css'
 import { ChangeRow, ChangeTable, SettingLink } from './ChangeTable.tsx'
-import { EffectRows, groupTones } from './EffectRows.tsx'
+import { EffectRows, groupTones, isProblemGroup } from './EffectRows.tsx'
 import { chooseInstallerTone, InstallerRows } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
 
-// The section "What changes": one table with the installer's fields that matter for the change, and then the
-// changed settings, the most severe first.
+// The section "What changes" for a running virtual cluster. It has a headline with the worst effect, a table
+// of the installer's fields and the settings that change, and the chart defaults that change.
 
 interface WhatChangesProps {
-  readonly changes: ChangeAnalysis
-  readonly rows: readonly ChangedValueRow[]
-  readonly report: InstallerReport
+  /** The comparison of the running release with the new one. */
+  readonly analysis: ChangeAnalysis
+  /** One row for each changed setting. */
+  readonly rowsWorstFirst: readonly ChangedValueRow[]
+  /** How the fields of the installer, such as Flux, affect the change. */
+  readonly installerReport: InstallerReport
 }
 
-export function WhatChanges({ changes, rows, report }: WhatChangesProps): React.JSX.Element | null {
-  const [worstRow] = rows
-  const hasTable = worstRow !== undefined || report.changes.length > 0
-  if (!hasTable && changes.hasMissingValues) return null
-  const yamlLink = worstRow && (
+export function WhatChanges(props: WhatChangesProps): React.JSX.Element | null {
+  const { analysis, rowsWorstFirst, installerReport } = props
+  const hasChangedSettings = rowsWorstFirst.length > 0
+  const hasTable = hasChangedSettings || installerReport.changes.length > 0
+  const areEffectsKnown = !analysis.hasMissingValues
+  if (!hasTable && !areEffectsKnown) return null
+  const yamlLink = (
     <Button variant="link" onClick={() => openOutputTab('compare')}>
       {messages.showAsYaml()}
     </Button>
   )
   return (
-    <Group title={messages.whatChanges()} aside={yamlLink}>
+    <Group title={messages.whatChanges()} aside={hasChangedSettings ? yamlLink : undefined}>
       <Panel>
-        {!changes.hasMissingValues &&
-          (worstRow ? <Verdict changes={changes} worst={worstRow.group} report={report} /> : <NoChanges />)}
+        {areEffectsKnown && <Headline {...props} />}
         {hasTable && (
           <ChangeTable>
-            <InstallerRows changes={report.changes} />
+            <InstallerRows changes={installerReport.changes} />
             {effectGroups.map((group) => (
               <EffectRows
                 key={group}
-                changes={changes}
+                analysis={analysis}
                 group={group}
-                rows={rows.filter((row) => row.group === group)}
+                rows={rowsWorstFirst.filter((row) => row.group === group)}
               />
             ))}
           </ChangeTable>
         )}
-        <ChangedDefaults changes={changes} />
+        <ChangedDefaults analysis={analysis} />
       </Panel>
     </Group>
   )
 }
 
-interface VerdictProps {
-  readonly changes: ChangeAnalysis
-  readonly worst: EffectGroup
-  readonly report: InstallerReport
-}
-
-/** The headline, which states the worst effect of the changed values or installer fields. */
-function Verdict({ changes, worst, report }: VerdictProps): React.JSX.Element {
-  // Null unless a field of the installer, such as Flux, decides the headline.
-  const title = findInstallerHeadline(report, worst === 'take-back' || worst === 'refused')
-  const [cause] = report.changes
+function Headline({ analysis, rowsWorstFirst, installerReport }: WhatChangesProps): React.JSX.Element {
+  const [worstRow] = rowsWorstFirst
+  if (!worstRow) return <NoChanges />
+  const { text, tone } = chooseHeadline(analysis, worstRow.group, installerReport)
   return (
     <PanelRow>
-      <VerdictLine tone={title !== null && cause ? chooseInstallerTone(cause) : groupTones[worst]}>
-        {title ?? changes.describeWorstEffect().title}
-      </VerdictLine>
+      <VerdictLine tone={tone}>{text}</VerdictLine>
     </PanelRow>
   )
+}
+
+/**
+ * Returns the worst effect of the installer's fields if that matters more, and otherwise that of the
+ * settings.
+ */
+function chooseHeadline(
+  analysis: ChangeAnalysis,
+  worstGroup: EffectGroup,
+  installerReport: InstallerReport,
+): { readonly text: string; readonly tone: Tone } {
+  const hasProblemInSettings = isProblemGroup(worstGroup)
+  const installerHeadline = findInstallerHeadline(installerReport, hasProblemInSettings)
+  const [worstInstallerChange] = installerReport.changes
+  if (installerHeadline !== null && worstInstallerChange) {
+    return { text: installerHeadline, tone: chooseInstallerTone(worstInstallerChange) }
+  }
+  return { text: analysis.describeWorstEffect().title, tone: groupTones[worstGroup] }
 }
 
 function NoChanges(): React.JSX.Element {
@@ -89,34 +102,38 @@ function NoChanges(): React.JSX.Element {
   )
 }
 
-/** Defaults that change with the chart version. */
-function ChangedDefaults({
-  changes: { runningRelease, newRelease },
-}: {
-  readonly changes: ChangeAnalysis
-}): React.JSX.Element | null {
+/**
+ * A folded table of the defaults that change with the chart version. A row can offer to keep the old default.
+ */
+function ChangedDefaults({ analysis }: { readonly analysis: ChangeAnalysis }): React.JSX.Element | null {
   const [isOpen, setOpen] = useState(false)
-  const defaults = listChangedDefaults(runningRelease, newRelease)
-  if (defaults.length === 0) return null
+  const changedDefaults = listChangedDefaults(analysis.runningRelease, analysis.newRelease)
+  if (changedDefaults.length === 0) return null
+  const rows = changedDefaults.map(({ path, before, after, keepOldValueFix }) => {
+    const keepButton = keepOldValueFix && (
+      <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
+        {keepOldValueFix.title}
+      </Button>
+    )
+    return (
+      <ChangeRow
+        key={path.join('.')}
+        name={<SettingLink path={path} />}
+        before={before}
+        after={after}
+        effect={keepButton}
+      />
+    )
+  })
   return (
     <Fold
-      title={messages.otherChangedDefaults(newRelease.catalog.minor)}
-      value={defaults.length}
+      title={messages.otherChangedDefaults(analysis.newRelease.catalog.minor)}
+      value={changedDefaults.length}
       open={isOpen}
       onToggle={() => setOpen(!isOpen)}
     >
       <ChangeTable>
-        <tbody>
-          {defaults.map(({ path, before, after, keepOldValueFix }) => (
-            <ChangeRow key={path.join('.')} name={<SettingLink path={path} />} before={before} after={after}>
-              {keepOldValueFix && (
-                <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
-                  {keepOldValueFix.title}
-                </Button>
-              )}
-            </ChangeRow>
-          ))}
-        </tbody>
+        <tbody>{rows}</tbody>
       </ChangeTable>
     </Fold>
   )

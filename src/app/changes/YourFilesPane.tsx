@@ -4,61 +4,80 @@ import { t } from '../../i18n/index.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { useCopyableText } from '../output/FileActions.tsx'
 import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
-import { downloadFileChange } from './upgrade-files.ts'
+import { downloadUserFilePatches } from './upgrade-files.ts'
 import { useFileChange } from './use-file-change.ts'
 import styles from './UpgradePane.module.css'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
-const savePatches = (): void => void downloadFileChange('patches')
+// The output tab "Your files". It shows the change to a running virtual cluster as a diff of the files that
+// install it.
 
-/**
- * The output tab "Your files". It shows the change to a running virtual cluster as a diff of the files that
- * install it.
- */
 export default function YourFilesPane(): React.JSX.Element {
-  // Undefined while the change is computed, and null if the user's files are not open.
-  const change = useFileChange()
-  const [firstPatch] = change?.patches ?? []
-  useCopyableText(
-    useMemo(() => (firstPatch ? () => firstPatch.text : null), [firstPatch]),
-    savePatches,
-  )
-  if (change === undefined) return busyPlaceholder
-  if (change === null)
+  const fileChange = useFileChange()
+  useCopyAndDownloadButtons(fileChange?.patches ?? [])
+  const isStillComputing = fileChange === undefined
+  if (isStillComputing) return busyPlaceholder
+  const areFilesOpen = fileChange !== null
+  if (!areFilesOpen) {
     return <p className={styles['empty']}>{t`Your files are not open. Choose them in the Apply step.`}</p>
-  if (change.instructions.length > 0) return <Instructions sentences={change.instructions} />
-  if (change.files.length === 0) {
-    // The plan has steps but no upgrade, so the values cannot be applied as they are.
-    const cannotBeApplied = change.steps.length > 0 && change.clusterPlans[0]?.plan.upgrades.length === 0
-    return (
-      <p className={styles['empty']}>
-        {cannotBeApplied
-          ? t`There is no patch for these values. The Apply step explains why.`
-          : t`Your files stay as they are.`}
-      </p>
-    )
   }
+  // If the page cannot edit the files reliably, it says how to edit them by hand instead.
+  const manualInstructions = fileChange.instructions
+  if (manualInstructions.length > 0) return <Instructions sentences={manualInstructions} />
+  if (fileChange.files.length === 0) return <p className={styles['empty']}>{explainEmptyDiff(fileChange)}</p>
   return (
     <div className={styles['files']}>
       <div>
-        <FileDiffs files={change.files} />
+        <FileDiffs files={fileChange.files} />
       </div>
-      <p>{describeResult(change)}</p>
+      <p>{describeResult(fileChange)}</p>
     </div>
   )
 }
 
+/**
+ * Makes the Copy button above the tab copy the first patch, and the Download button save all patches. Without
+ * a patch, both are disabled.
+ */
+function useCopyAndDownloadButtons(patches: FileChangePlan['patches']): void {
+  const [firstPatch] = patches
+  // The getter is memoised, because every new function would be registered with the buttons again.
+  const getTextToCopy = useMemo(() => {
+    if (!firstPatch) return null
+    return () => firstPatch.text
+  }, [firstPatch])
+  useCopyableText(getTextToCopy, startPatchDownload)
+}
+
+function startPatchDownload(): void {
+  void downloadUserFilePatches()
+}
+
+function explainEmptyDiff({ steps, clusterPlans }: FileChangePlan): string {
+  // The first plan is that of the virtual cluster in the form. Any others share its files.
+  const selectedPlan = clusterPlans[0]?.plan
+  const hasSomethingToChange = steps.length > 0
+  const isUpgradeImpossible = hasSomethingToChange && selectedPlan?.upgrades.length === 0
+  return isUpgradeImpossible
+    ? t`There is no patch for these values. The Apply step explains why.`
+    : t`Your files stay as they are.`
+}
+
 /** Returns the note below the diff, which says what the files will contain once the patches are applied. */
 function describeResult({ steps, patches, files }: FileChangePlan): string {
-  const hasCorrections = steps.some(({ edits }) => edits)
-  return [
+  // A step has a list of edits if it corrects the values of the form.
+  const hasCorrections = steps.some(({ edits }) => edits !== undefined)
+  const sentences = [
     hasCorrections
       ? t`After this change, your files have the values of the form, plus the corrections listed in Apply.`
       : t`After this change, your files have exactly the values of the form.`,
-    patches.length > 1 &&
-      t`The change is applied in ${patches.length} steps, each with its own file. Download saves all of these files, and Copy takes only the first.`,
-    files.some(({ name }) => isPrivateFile(name)) && t`The patch contains secrets: delete it afterwards.`,
   ]
-    .filter(Boolean)
-    .join(' ')
+  if (patches.length > 1) {
+    sentences.push(
+      t`The change is applied in ${patches.length} steps, each with its own file. Download saves all of these files, and Copy takes only the first.`,
+    )
+  }
+  const hasFileWithSecrets = files.some(({ name }) => isPrivateFile(name))
+  if (hasFileWithSecrets) sentences.push(t`The patch contains secrets: delete it afterwards.`)
+  return sentences.join(' ')
 }

@@ -3,46 +3,65 @@ import { describePlanRestarts, type Plan } from '../../core/operate/plan/plan.ts
 import { t } from '../../i18n/index.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 
-// Writes the line with which Apply begins: what the required steps change, and what restarts. It describes
-// the plan and not the form, because a plan may correct values, or stop the control plane for a backup.
+// Writes the summary above an upgrade plan: which settings change, and what restarts. It describes the plan
+// and not the form, because a plan may correct values, or stop the control plane for a backup.
 
-/**
- * Returns an empty text if nothing is applied.
- * @param otherPlans those of the other virtual clusters that the same edit changes
- */
-export function describePlan(plan: Plan, otherPlans: readonly Plan[] = []): string {
-  const upgrades = plan.upgrades.filter(({ isOptional }) => !isOptional)
-  const [firstUpgrade, lastUpgrade] = [upgrades[0], upgrades.at(-1)]
-  if (!firstUpgrade || !lastUpgrade) return ''
-  const effects = upgrades.flatMap((upgrade) => upgrade.effects)
-  const rows = buildChangeRows(firstUpgrade.from, lastUpgrade.to, effects)
-  const loss = findLossTitle(rows, effects)
-  return [
-    describeChangedValues(rows),
-    upgrades.length > 1 && t`It takes ${upgrades.length} upgrades.`,
-    loss !== null && `${loss}.`,
-    describePlanRestarts([plan, ...otherPlans]),
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-/** Further settings are only counted. The step Changes lists them all. */
+/** With more changes than this, the summary names the first few and counts the rest. */
 const maxNamedChanges = 3
 
-const joinPhrases = (phrases: readonly string[]): string =>
-  phrases.length > 1 ? t`${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1) ?? ''}` : phrases.join('')
+/**
+ * Returns a few sentences that start like `This changes vCluster from 0.35 to 0.36.` The text is empty if the
+ * plan requires no upgrade.
+ * @param otherPlans the plans of the other virtual clusters that the same edit changes
+ */
+export function describePlan(plan: Plan, otherPlans: readonly Plan[] = []): string {
+  const requiredUpgrades = plan.upgrades.filter(({ isOptional }) => !isOptional)
+  const firstUpgrade = requiredUpgrades[0]
+  const lastUpgrade = requiredUpgrades.at(-1)
+  if (!firstUpgrade || !lastUpgrade) return ''
+  const effects = requiredUpgrades.flatMap((upgrade) => upgrade.effects)
+  const rows = buildChangeRows(firstUpgrade.from, lastUpgrade.to, effects)
+  const sentences = [describeChangedValues(rows)]
+  if (requiredUpgrades.length > 1) sentences.push(t`It takes ${requiredUpgrades.length} upgrades.`)
+  // This names the worst thing that the change removes or stops, such as "Replicated Services are deleted".
+  const worstLoss = findLossTitle(rows, effects)
+  if (worstLoss !== null) sentences.push(`${worstLoss}.`)
+  sentences.push(describePlanRestarts([plan, ...otherPlans]))
+  return sentences.filter(Boolean).join(' ')
+}
 
+/**
+ * Returns one sentence about the changed version and settings, the version first; empty if nothing changes.
+ */
 function describeChangedValues(rows: readonly ChangedValueRow[]): string {
-  // The row without a path is the version, which comes first. An effect can cause it without a new version.
-  const versionRows = rows.filter(({ path, before, after }) => !path && before !== after)
-  const settingRows = rows.filter(({ path, isMigratedSetting }) => path && !isMigratedSetting)
-  const phrases = [...versionRows, ...settingRows].map(
-    ({ path, before, after }) =>
-      t`${path ? `"${findSettingTitle(path)}"` : 'vCluster'} from ${before} to ${after}`,
-  )
+  const changedRows = [...rows.filter(isVersionChange), ...rows.filter(isSettingChange)]
+  const phrases = changedRows.map(describeRow)
   if (phrases.length === 0) return ''
   if (phrases.length <= maxNamedChanges) return t`This changes ${joinPhrases(phrases)}.`
   const namedPhrases = phrases.slice(0, maxNamedChanges - 1)
-  return t`This changes ${namedPhrases.join(', ')} and ${phrases.length - namedPhrases.length} more settings.`
+  const unnamedCount = phrases.length - namedPhrases.length
+  return t`This changes ${namedPhrases.join(', ')} and ${unnamedCount} more settings.`
+}
+
+/**
+ * The row without a path stands for the vCluster version. It can exist just to report an effect, while the
+ * version stays the same.
+ */
+function isVersionChange({ path, before, after }: ChangedValueRow): boolean {
+  return path === null && before !== after
+}
+
+/** A setting that the new version has only renamed or dropped does not count as changed. */
+function isSettingChange({ path, isMigratedSetting }: ChangedValueRow): boolean {
+  return path !== null && !isMigratedSetting
+}
+
+function describeRow({ path, before, after }: ChangedValueRow): string {
+  const subject = path ? `"${findSettingTitle(path)}"` : 'vCluster'
+  return t`${subject} from ${before} to ${after}`
+}
+
+function joinPhrases(phrases: readonly string[]): string {
+  if (phrases.length <= 1) return phrases[0] ?? ''
+  return t`${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1) ?? ''}`
 }

@@ -4,93 +4,141 @@ import type { Plan } from '../../core/operate/plan/plan.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { downloadFile } from '../../ui/ExportButtons.tsx'
-import { waitUntilReady } from '../base/state/store.ts'
-import { getWizardState } from '../base/state/store.ts'
+import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { reportInvalidInputs } from '../export/report-invalid-inputs.ts'
 import { saveZip } from '../export/save-zip.ts'
 import { getCurrentFileChange } from './use-file-change.ts'
 import { checkInstaller } from './use-installer-report.ts'
 
-// Downloads and copies what is needed to change a running virtual cluster: values files for each upgrade
-// step, patches, and a description for a pull request.
+// Builds the downloads and texts with which the user changes a running virtual cluster: a values file for
+// each upgrade, patches for the user's own files, and a description for a pull request.
 
-/** Returns the values file for one state of the release, with the user's comments. */
-async function buildValuesFile({ catalog, overrides: values }: RenderedRelease): Promise<string> {
-  const { release, text, cluster } = getWizardState().config
-  const { createStepFile } = await import('../../repositories/upgrades/step-file.ts')
-  // `wrapper` is set if another chart installs vCluster as a subchart. The user's text is then not reused.
-  const wrapper = cluster.previous?.installer?.wrapper
-  const commentedText = wrapper === undefined && text !== '' ? text : null
-  const file = await createStepFile(commentedText, {
-    release: release.name,
-    catalog,
-    values,
-    wrapper,
-  })
-  return file.text
+type Patch = FileChangePlan['patches'][number]
+
+interface TextFile {
+  readonly name: string
+  readonly text: string
 }
 
-/** Saves the values file for each version whose values change. */
+/** Matches the extension of a name such as `a.patch`. */
+const patchExtensionPattern = /\.patch$/
+
+/** Downloads a ZIP archive with a values file for each version whose values change. */
 export async function downloadUpgradeValues(plan: Plan): Promise<void> {
   const files = await Promise.all(
-    plan.files.map(async ({ name, state }) => ({ name, text: await buildValuesFile(state) })),
+    plan.files.map(async ({ name, state: release }) => ({ name, text: await buildValuesFile(release) })),
   )
   await saveZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
+  // Invalid text in a form field is missing from the download, so the user is warned.
+  reportInvalidInputs()
+}
+
+/** Downloads the patches that make the change in the user's files. */
+export async function downloadUserFilePatches(): Promise<void> {
+  await downloadFileOrZip(await waitForPatches(), 'patches')
   reportInvalidInputs()
 }
 
 /**
- * Saves the patches, or the changed files under their own paths: in one folder for each patch, if there are
- * several.
+ * Downloads the user's files as they are after the change. If it takes several patches, the files of
+ * `a.patch` go into the folder `a/`.
  */
-export async function downloadFileChange(format: 'patches' | 'files'): Promise<void> {
-  // A load failure is ignored here, because the page has already reported it.
-  const change = await waitUntilReady().then(getCurrentFileChange, () => null)
-  const patches = change?.patches ?? []
-  // The files of the patch `a.patch` go into the folder `a/`.
-  const chooseFolder = (patch: string): string => (patches.length > 1 ? patch.replace(/\.patch$/, '/') : '')
-  const files =
-    format === 'patches'
-      ? patches
-      : patches.flatMap((patch) =>
-          patch.files.map(({ name, after }) => ({ name: chooseFolder(patch.name) + name, text: after })),
-        )
-  const [firstFile, secondFile] = files
-  const needsZip = secondFile !== undefined || firstFile?.name.includes('/')
-  if (needsZip) await saveZip(`${buildDownloadBaseName()}-${format}.zip`, files)
-  else if (firstFile) downloadFile(firstFile.name, firstFile.text, 'application/octet-stream')
+export async function downloadChangedUserFiles(): Promise<void> {
+  const patches = await waitForPatches()
+  const files = patches.flatMap((patch) => {
+    const folder = patches.length > 1 ? patch.name.replace(patchExtensionPattern, '/') : ''
+    return patch.files.map(({ name, after }) => ({ name: folder + name, text: after }))
+  })
+  await downloadFileOrZip(files, 'files')
   reportInvalidInputs()
 }
 
-/** Describes the change in Markdown: its effects, the changed lines and the plan, without secrets. */
+/**
+ * Describes the change in Markdown: its effects, the changed lines and the plan, without secrets.
+ * @param fileChange the edit of the user's files; if it is null, generated values files are compared instead
+ */
 export async function buildPullRequestText(
-  { runningRelease, newRelease, effects }: ChangeAnalysis,
+  analysis: ChangeAnalysis,
   plan: Plan,
-  change: FileChangePlan | null,
+  fileChange: FileChangePlan | null,
 ): Promise<string> {
   const { formatChangeMarkdown } = await import('../../repositories/upgrades/markdown.ts')
-  // `members` are the virtual clusters that the change affects. Without the user's files, values files are
-  // compared.
-  const hasValuesFromSecret =
-    change?.clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret) || undefined
-  const files = change
-    ? change.files
-        .filter(({ name }) => !isPrivateFile(name))
-        .map((file) => ({ ...file, hasValuesFromSecret }))
-    : [
-        {
-          name: 'values.yaml',
-          before: await buildValuesFile(runningRelease),
-          after: await buildValuesFile(newRelease),
-        },
-      ]
-  const name =
-    change?.clusterPlans.map(({ input }) => input.config.release.name).join(', ') ??
-    getWizardState().config.release.name
-  const installer = (await checkInstaller()) ?? emptyInstallerReport
+  const changedFiles = fileChange ? listPublishableFiles(fileChange) : [await compareValuesFiles(analysis)]
+  const releaseNames = fileChange
+    ? fileChange.clusterPlans.map(({ input }) => input.config.release.name)
+    : [getWizardState().config.release.name]
+  const installerReport = (await checkInstaller()) ?? emptyInstallerReport
+  const unreadableSourceNotes: readonly string[] = []
   return formatChangeMarkdown(
-    { name, from: runningRelease, to: newRelease, effects, plan, missing: [], installer },
-    files,
+    {
+      name: releaseNames.join(', '),
+      from: analysis.runningRelease,
+      to: analysis.newRelease,
+      effects: analysis.effects,
+      plan,
+      missing: unreadableSourceNotes,
+      installer: installerReport,
+    },
+    changedFiles,
   )
+}
+
+/**
+ * Lists the changed files, without those that exist to hold secrets. If any values come from a Secret, the
+ * files are marked, so that the Markdown leaves out their lines.
+ */
+function listPublishableFiles({ files, clusterPlans }: FileChangePlan) {
+  const publicFiles = files.filter(({ name }) => !isPrivateFile(name))
+  const isSecretInvolved = clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
+  // The type of the mark allows only true and undefined.
+  return publicFiles.map((file) => ({ ...file, hasValuesFromSecret: isSecretInvolved || undefined }))
+}
+
+async function compareValuesFiles({ runningRelease, newRelease }: ChangeAnalysis) {
+  return {
+    name: 'values.yaml',
+    before: await buildValuesFile(runningRelease),
+    after: await buildValuesFile(newRelease),
+  }
+}
+
+/** Returns the text of the values file for one version of the release, with the user's comments. */
+async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
+  const { config } = getWizardState()
+  const { createStepFile } = await import('../../repositories/upgrades/step-file.ts')
+  // If another chart installs vCluster as a subchart, the user's text is not reused.
+  const parentChart = config.cluster.previous?.installer?.wrapper
+  const canReuseUserText = parentChart === undefined && config.text !== ''
+  const file = await createStepFile(canReuseUserText ? config.text : null, {
+    release: config.release.name,
+    catalog,
+    values: overrides,
+    wrapper: parentChart,
+  })
+  return file.text
+}
+
+/** Waits until the page has caught up with the user's edits, and returns the patches for them. */
+async function waitForPatches(): Promise<readonly Patch[]> {
+  try {
+    await waitUntilReady()
+  } catch {
+    // The page has already reported what failed to load.
+    return []
+  }
+  const fileChange = await getCurrentFileChange()
+  return fileChange?.patches ?? []
+}
+
+/** Downloads a single file directly. Several files, or one within a folder, go into a ZIP archive. */
+async function downloadFileOrZip(files: readonly TextFile[], zipNameSuffix: string): Promise<void> {
+  const [firstFile] = files
+  if (!firstFile) return
+  const needsZip = files.length > 1 || firstFile.name.includes('/')
+  if (needsZip) {
+    await saveZip(`${buildDownloadBaseName()}-${zipNameSuffix}.zip`, files)
+  } else {
+    downloadFile(firstFile.name, firstFile.text, 'application/octet-stream')
+  }
 }

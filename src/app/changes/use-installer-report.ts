@@ -5,34 +5,37 @@ import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 
+// Reports how the fields of the user's installer, such as those of a Flux HelmRelease, affect the change to a
+// running virtual cluster. The fields are read from the user's files.
+
 /**
- * Reports how the fields of the user's installer (such as a Flux HelmRelease) affect the change to a running
- * virtual cluster. Returns null if the user's files are not open.
+ * Returns the report for the current state of the page. It keeps the previous report until a new one is
+ * ready, also while the running release cannot be compared.
+ * @returns null if the user's files are not open, and undefined until the first report is ready
  */
+export function useInstallerReport(): InstallerReport | null | undefined {
+  const changeAnalysis = useWizard(({ view }) => view.runningChanges)
+  const files = useUserFiles((state) => state.files)
+  const [report, setReport] = useState<InstallerReport | null>()
+  useEffect(() => {
+    if (!changeAnalysis) return undefined
+    let isCurrent = true
+    const storeIfCurrent = (newReport: InstallerReport | null): void => {
+      if (isCurrent) setReport(newReport)
+    }
+    // Tracking makes the Copy and Download buttons wait for the report.
+    trackLoad(checkInstaller(files)).then(storeIfCurrent, reportLoadFailure)
+    return () => {
+      isCurrent = false
+    }
+  }, [changeAnalysis, files])
+  return report
+}
+
+/** Builds the report for the current state of the page; null if the user's files are not open. */
 export async function checkInstaller(files = useUserFiles.getState().files): Promise<InstallerReport | null> {
   const { config, view } = getWizardState()
   if (!view.runningChanges || !mayEditFiles(config, files)) return null
   const { checkRunningInstaller } = await import('../../repositories/fields/check-running.ts')
   return checkRunningInstaller(files, config, view.runningChanges)
-}
-
-/**
- * `checkInstaller` as a hook; undefined until the first result. Keeps the previous result while the next is
- * computed.
- */
-export function useInstallerReport(): InstallerReport | null | undefined {
-  const changes = useWizard(({ view }) => view.runningChanges)
-  const files = useUserFiles((state) => state.files)
-  const [report, setReport] = useState<InstallerReport | null>()
-  useEffect(() => {
-    let isCurrent = true
-    if (changes)
-      trackLoad(checkInstaller(files)).then((next) => {
-        if (isCurrent) setReport(next)
-      }, reportLoadFailure)
-    return () => {
-      isCurrent = false
-    }
-  }, [changes, files])
-  return report
 }

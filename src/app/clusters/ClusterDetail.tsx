@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { summariseEffect } from '../../core/cluster/changes/index.ts'
+import { type ChangeEffect, summariseEffect } from '../../core/cluster/changes/index.ts'
 import {
   writeNextUpgrade,
   formatUpgradeMarkdown,
@@ -24,56 +24,18 @@ import { messages } from './messages.ts'
 // The expanded row in the table of virtual clusters. It shows the effects of the next upgrade step, and the
 // changed lines of the cluster's file.
 
+/** One line in the list of things to know about a virtual cluster. */
 interface Remark {
   readonly icon: IconName
   readonly text: string
 }
 
-function chooseIcon(severity: string, effect: string): IconName {
-  if (severity === 'error') return 'error'
-  // `api-away` means that the API is unavailable for a while.
-  return effect === 'api-away' || severity === 'info' ? 'restart' : 'warning'
-}
-
-/**
- * Lists a virtual cluster's upgrade blockers, the effects of its next upgrade and warnings about later ones,
- * without duplicates.
- */
-function listRemarks({
-  blockers,
-  nextUpgrade,
-  laterUpgradeNotes: laterWarningTexts,
-  installerReport,
-}: AssessedCluster): readonly Remark[] {
-  const blockerRemarks = blockers.map(({ text, needsDecision }): Remark => ({
-    icon: needsDecision ? 'warning' : 'check',
-    text,
-  }))
-  const effects = (nextUpgrade?.plan.effects ?? []).map(({ name, severity }): Remark => ({
-    icon: chooseIcon(severity, name),
-    text: summariseEffect(name),
-  }))
-  const laterWarnings = laterWarningTexts.map((text): Remark => ({ icon: 'warning', text }))
-  const notChecked = installerReport.uncheckedFields.map((field): Remark => ({
-    icon: 'info',
-    text: `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
-  }))
-  const remarks = [...blockerRemarks, ...effects, ...laterWarnings, ...notChecked]
-  return remarks.filter(({ text }, index) => remarks.findIndex((remark) => remark.text === text) === index)
-}
-
-function computeNextFileChange(cluster: UpgradableCluster): Promise<EditedFilesResult> {
-  const { files, fleet } = useClusters.getState()
-  return writeNextUpgrade(files, fleet.clusters, cluster)
-}
-
 export function ClusterDetail({ cluster }: { readonly cluster: AssessedCluster }): React.JSX.Element {
-  // A cluster that was found only on the host cluster has no file, which an empty name stands for.
-  const hasFile = cluster.file.name !== ''
+  const remarkListClass = styles['tells']
   return (
     <div className={styles['detail']}>
       <div>
-        <ul className={styles['tells']}>
+        <ul className={remarkListClass}>
           {listRemarks(cluster).map(({ icon, text }) => (
             <li key={text} data-icon={icon}>
               <Icon name={icon} size={15} />
@@ -81,33 +43,89 @@ export function ClusterDetail({ cluster }: { readonly cluster: AssessedCluster }
             </li>
           ))}
         </ul>
-        <div className={styles['actions']}>
-          {cluster.runningHealth?.state === 'down' && (
-            <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>
-          )}
-          {hasFile && isUpgradable(cluster) && (
-            <CopyButton
-              size="medium"
-              variant="plain"
-              label={messages.copyRequest()}
-              getText={async () => formatUpgradeMarkdown(cluster, await computeNextFileChange(cluster))}
-            />
-          )}
-          <Button
-            variant="link"
-            onClick={() =>
-              hasFile ? openFromFiles(useClusters.getState().files, cluster) : navigate('open')
-            }
-          >
-            {hasFile ? messages.openOne(cluster.name) : messages.openValues()}
-          </Button>
-        </div>
+        <ClusterActions cluster={cluster} />
       </div>
-      {hasFile && isUpgradable(cluster) && <NextFileChange cluster={cluster} />}
+      {hasFile(cluster) && isUpgradable(cluster) && <NextFileChange cluster={cluster} />}
     </div>
   )
 }
 
+/**
+ * Offers to troubleshoot the cluster, to copy its next upgrade as Markdown for a pull request, and to open it
+ * in the form.
+ */
+function ClusterActions({ cluster }: { readonly cluster: AssessedCluster }): React.JSX.Element {
+  function openCluster(): void {
+    if (hasFile(cluster)) openFromFiles(useClusters.getState().files, cluster)
+    else navigate('open')
+  }
+  return (
+    <div className={styles['actions']}>
+      {cluster.runningHealth?.state === 'down' && (
+        <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>
+      )}
+      {hasFile(cluster) && isUpgradable(cluster) && (
+        <CopyButton
+          size="medium"
+          variant="plain"
+          label={messages.copyRequest()}
+          getText={async () => formatUpgradeMarkdown(cluster, await computeNextFileChange(cluster))}
+        />
+      )}
+      <Button variant="link" onClick={openCluster}>
+        {hasFile(cluster) ? messages.openOne(cluster.name) : messages.openValues()}
+      </Button>
+    </div>
+  )
+}
+
+/** A cluster that was found only on the host cluster has a file with an empty name. */
+function hasFile(cluster: AssessedCluster): boolean {
+  return cluster.file.name !== ''
+}
+
+/**
+ * Lists a virtual cluster's upgrade blockers, the effects of its next upgrade, warnings about later ones, and
+ * the installer's fields that were not checked. No text is listed twice.
+ */
+function listRemarks({
+  blockers,
+  nextUpgrade,
+  laterUpgradeNotes,
+  installerReport,
+}: AssessedCluster): readonly Remark[] {
+  const blockerRemarks = blockers.map(({ text, needsDecision }): Remark => ({
+    icon: needsDecision ? 'warning' : 'check',
+    text,
+  }))
+  const effectRemarks = (nextUpgrade?.plan.effects ?? []).map((effect): Remark => ({
+    icon: chooseEffectIcon(effect),
+    text: summariseEffect(effect.name),
+  }))
+  const laterUpgradeRemarks = laterUpgradeNotes.map((text): Remark => ({ icon: 'warning', text }))
+  const uncheckedFieldRemarks = installerReport.uncheckedFields.map((field): Remark => ({
+    icon: 'info',
+    text: `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
+  }))
+  const remarks = [...blockerRemarks, ...effectRemarks, ...laterUpgradeRemarks, ...uncheckedFieldRemarks]
+  return remarks.filter(({ text }, index) => remarks.findIndex((remark) => remark.text === text) === index)
+}
+
+/** The restart icon marks what is normal for an upgrade: harmless effects, and a short outage of the API. */
+function chooseEffectIcon({ severity, name }: ChangeEffect): IconName {
+  if (severity === 'error') return 'error'
+  const isShortApiOutage = name === 'api-away'
+  return isShortApiOutage || severity === 'info' ? 'restart' : 'warning'
+}
+
+function computeNextFileChange(cluster: UpgradableCluster): Promise<EditedFilesResult> {
+  const { files, fleet } = useClusters.getState()
+  return writeNextUpgrade(files, fleet.clusters, cluster)
+}
+
+/**
+ * Shows the diff that the next upgrade makes to the cluster's files, and the edits that must be made by hand.
+ */
 function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): React.JSX.Element | null {
   const [change, setChange] = useState<EditedFilesResult | null>(null)
   useEffect(() => {
@@ -120,12 +138,12 @@ function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): R
     }
   }, [cluster])
   if (!change) return <div aria-busy="true" />
-  const sentences = [...new Set(change.blockedClusterEdits.flatMap(listManualInstructions))]
-  if (change.changedFiles.length === 0 && sentences.length === 0) return null
+  const manualInstructions = [...new Set(change.blockedClusterEdits.flatMap(listManualInstructions))]
+  if (change.changedFiles.length === 0 && manualInstructions.length === 0) return null
   return (
     <div className={styles['files']}>
       <FileDiffs files={change.changedFiles} />
-      {sentences.length > 0 && <Instructions sentences={sentences} />}
+      {manualInstructions.length > 0 && <Instructions sentences={manualInstructions} />}
     </div>
   )
 }

@@ -17,39 +17,30 @@ import { formatShortDate, messages } from './messages.ts'
 // The rows of the table of virtual clusters: one kind for a virtual cluster, and one for a file that cannot
 // be read.
 
-const supportTones = {
+const tonesBySupportState = {
   supported: 'plain',
   ending: 'warning',
+  // The version gets only security fixes.
   security: 'warning',
   ended: 'error',
 } as const satisfies Record<NonNullable<AssessedCluster['support']>['state'], Tone>
 
-/** A cluster is `ok` only if it works and what runs has no `difference` from its files. */
-function chooseHealthTone({ runningHealth, driftDescription }: AssessedCluster): Tone {
-  if (runningHealth?.state === 'down') return 'error'
-  return runningHealth?.state === 'works' && driftDescription === null ? 'ok' : 'warning'
+interface ClusterProps {
+  readonly cluster: AssessedCluster
 }
 
-interface ClusterRowProps {
-  readonly cluster: AssessedCluster
+interface ClusterRowProps extends ClusterProps {
   readonly isOpen: boolean
   readonly onToggle: () => void
 }
 
-/** The table row of a virtual cluster. It expands to show the details of the next upgrade step. */
+/** The table row of a virtual cluster. It expands to show the details of the next upgrade. */
 export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): React.JSX.Element {
-  const { uniqueLabel, installerTool, version, versionFromComment, support, blockers } = cluster
-  const { headline: nextStep, details: nextStepDetail } = formatNextStep(cluster)
+  const { uniqueLabel, installerTool, version, blockers } = cluster
+  const nextAction = formatNextStep(cluster)
+  const hasUpgrade = Boolean(cluster.nextUpgrade)
   const blockerTitles = [...new Set(blockers.map(({ title }) => title))]
   const hasNoBlockers = blockerTitles.length === 0
-  const runningLabel = describeRunningState(cluster)
-  const installedLabel = describeUncertainInstallation(cluster)
-  const supportLabel = support && formatSupportStatus(support, formatShortDate)
-  function renderSupport(): React.ReactNode {
-    if (!support || !supportLabel) return '–'
-    const tone = supportTones[support.state]
-    return tone === 'plain' ? supportLabel : <VerdictLine tone={tone}>{supportLabel}</VerdictLine>
-  }
   return (
     <tbody data-open={isOpen}>
       <tr className={styles['row']}>
@@ -58,19 +49,13 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
             <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={14} />
             <bdi>{uniqueLabel}</bdi>
           </button>
-          {installedLabel && <small className={styles['running']}>{installedLabel}</small>}
-          {versionFromComment && (
-            <small className={styles['running']}>{describeHeaderVersion(versionFromComment)}</small>
-          )}
-          {runningLabel && (
-            <small className={styles['running']}>
-              <VerdictLine tone={chooseHealthTone(cluster)}>{runningLabel}</VerdictLine>
-            </small>
-          )}
+          <NotesBelowName cluster={cluster} />
         </th>
         <td data-part="tool">{installerTool ? installerTraitsById[installerTool].title : '–'}</td>
         <td data-part="chart">{version ?? '–'}</td>
-        <td data-part="support">{renderSupport()}</td>
+        <td data-part="support">
+          <VersionSupport cluster={cluster} />
+        </td>
         <td data-part="blockers" data-none={hasNoBlockers}>
           {hasNoBlockers ? (
             messages.none()
@@ -79,7 +64,7 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
           )}
         </td>
         <td data-part="next">
-          {cluster.nextUpgrade ? <b>{nextStep}</b> : nextStep} {nextStepDetail}
+          {hasUpgrade ? <b>{nextAction.headline}</b> : nextAction.headline} {nextAction.details}
         </td>
       </tr>
       {isOpen && (
@@ -93,25 +78,55 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
   )
 }
 
-/** A file that cannot be read, with the line of the fault. */
-export function FaultRow({
-  fault: { file, message, hidesNoCluster, isPossiblyValid },
-}: {
-  readonly fault: ImportProblem
-}): React.JSX.Element {
+/**
+ * Says if it is uncertain that the cluster is installed, if its version was only read from a comment in its
+ * file, and how it runs.
+ */
+function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
+  const { versionFromComment } = cluster
+  const runningStateText = describeRunningState(cluster)
+  const uncertainInstallationText = describeUncertainInstallation(cluster)
+  const noteClass = styles['running']
+  return (
+    <>
+      {uncertainInstallationText && <small className={noteClass}>{uncertainInstallationText}</small>}
+      {versionFromComment && <small className={noteClass}>{describeHeaderVersion(versionFromComment)}</small>}
+      {runningStateText && (
+        <small className={noteClass}>
+          <VerdictLine tone={chooseHealthTone(cluster)}>{runningStateText}</VerdictLine>
+        </small>
+      )}
+    </>
+  )
+}
+
+/** A cluster is `ok` only if it works and has not drifted from its files. */
+function chooseHealthTone({ runningHealth, driftDescription }: AssessedCluster): Tone {
+  if (runningHealth?.state === 'down') return 'error'
+  return runningHealth?.state === 'works' && driftDescription === null ? 'ok' : 'warning'
+}
+
+/** Says whether the cluster's vCluster version is still supported. */
+function VersionSupport({ cluster: { support } }: ClusterProps): React.ReactNode {
+  const supportText = support && formatSupportStatus(support, formatShortDate)
+  if (!support || !supportText) return '–'
+  const tone = tonesBySupportState[support.state]
+  return tone === 'plain' ? supportText : <VerdictLine tone={tone}>{supportText}</VerdictLine>
+}
+
+/** The table row of a file that cannot be read, with the reason. */
+export function FaultRow({ fault }: { readonly fault: ImportProblem }): React.JSX.Element {
+  const { file, message, hidesNoCluster, isPossiblyValid } = fault
+  // A file that we merely cannot evaluate gets a warning, and a broken one an error.
+  const highlightedMessage = <VerdictLine tone={isPossiblyValid ? 'warning' : 'error'}>{message}</VerdictLine>
   return (
     <tbody>
       <tr className={styles['fault']}>
         <th scope="row">
           <bdi>{file.name}</bdi>
         </th>
-        <td colSpan={5}>
-          {hidesNoCluster ? (
-            message
-          ) : (
-            <VerdictLine tone={isPossiblyValid ? 'warning' : 'error'}>{message}</VerdictLine>
-          )}
-        </td>
+        {/* The problem is not highlighted if no virtual cluster is missing because of it. */}
+        <td colSpan={5}>{hidesNoCluster ? message : highlightedMessage}</td>
       </tr>
     </tbody>
   )

@@ -30,7 +30,7 @@ export function ClusterSources(): React.JSX.Element {
               : messages.clusterHelp()}
           </small>
         </p>
-        <Button onClick={() => openDialog({ name: 'running' })}>
+        <Button onClick={() => openDialog({ name: 'import-running-clusters' })}>
           {runningClusters ? messages.readAgain() : messages.stepsToRead()}
         </Button>
       </PanelRow>

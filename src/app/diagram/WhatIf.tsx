@@ -45,7 +45,7 @@ export default function WhatIf(): React.JSX.Element {
   const probableInstallation = useInstallation()
   const [failure, setFailure] = useFailure(probableInstallation)
   // If a node has really failed, the virtual cluster was running, whatever the checks say.
-  const hasRealFailure = useWhatIfState((state) => state.failedNode !== null)
+  const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
   const canSimulate = hasRealFailure || !isUnableToRun(readiness)
   const installation = useMemo(() => {
     if (!probableInstallation || !canSimulate) return null
@@ -189,7 +189,7 @@ function ZoneSwitches({
  */
 function SchedulingAdvice(): React.JSX.Element | null {
   const installation = useInstallation()
-  const hasRealFailure = useWhatIfState((state) => state.failedNode !== null)
+  const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
   const unprotectedDomain = installation && findDomainWithoutSpreadRule(installation)
   if (!unprotectedDomain) return null
   const { workloads, nodes } = installation
@@ -281,7 +281,7 @@ function RecoverySteps({
 }: ScenarioProps & { readonly failure: Failure }): React.JSX.Element {
   const config = useWizard((state) => state.config)
   // The commands have the placeholder NODE, which is replaced if a real node has failed.
-  const node = useWhatIfState((state) => state.failedNode) ?? 'NODE'
+  const node = useWhatIfState((state) => state.realFailedNodeName) ?? 'NODE'
   const steps = listRecoverySteps(installation, failure, pickStatedReleaseFields(config)).map(
     ({ text, command }) => ({
       text,

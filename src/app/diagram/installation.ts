@@ -36,14 +36,14 @@ export function useFailure(
   installation: PlannedInstallation | null,
 ): readonly [Failure | null, (failure: Failure | null) => void] {
   const currentView = useView(stepIds)
-  const { failure, view } = useWhatIfState()
+  const { failure, returnViewId } = useWhatIfState()
   const setFailure = (next: Failure | null): void =>
     useWhatIfState.setState({
       failure: next,
       // Outside the full view, record which view the failure belongs to.
-      ...(currentView === whatIfAddress ? {} : { failedNode: null, view: currentView }),
+      ...(currentView === whatIfAddress ? {} : { realFailedNodeName: null, returnViewId: currentView }),
     })
-  const isForThisView = currentView === whatIfAddress || currentView === view
+  const isForThisView = currentView === whatIfAddress || currentView === returnViewId
   const isValid = isForThisView && failure && installation && isFailurePossible(failure, installation)
   return [isValid ? failure : null, setFailure]
 }
@@ -71,12 +71,12 @@ export function toggleFailedNodes(failure: Failure | null, names: readonly strin
 
 /** Returns to the view from which the full view was opened. */
 export function closeWhatIf(): void {
-  const { view, title } = useWhatIfState.getState()
+  const { returnViewId, returnTitle } = useWhatIfState.getState()
   // Without a saved title, the heading of that view takes the focus instead of the button.
-  shouldRestoreFocus = title !== ''
+  shouldRestoreFocus = returnTitle !== ''
   // A step takes the focus if the title changed.
-  if (title !== '') document.title = title
-  navigate(view === '' ? (stepIds[0] ?? '') : view)
+  if (returnTitle !== '') document.title = returnTitle
+  navigate(returnViewId === '' ? (stepIds[0] ?? '') : returnViewId)
 }
 
 /** Whether the full view was just closed; true only once. Also resets the simulated failure. */

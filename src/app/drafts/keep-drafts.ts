@@ -23,7 +23,7 @@ import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 // Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, and
 // uses a Web Lock to notice that it was duplicated.
 
-const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'kept'>, () => string>> = {
+const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'saved'>, () => string>> = {
   blocked: () =>
     t`This work is not saved: your browser allows no drafts. Share or download it before you close the tab.`,
   unreadable: () =>
@@ -53,7 +53,7 @@ export function startSavingDrafts(id: string, isNewerThanDraft: boolean, signal:
   // The config that the draft has; null forces a save.
   let savedConfig: Config | null = isNewerThanDraft ? null : getWizardState().config
   let viewedLinkConfig: Config | null = null
-  let lastResult: DraftResult = 'kept'
+  let lastResult: DraftResult = 'saved'
   // Null until the code that writes drafts has loaded.
   let save: ((id: string, config: Config) => DraftResult) | null = null
   // Wait until the page is ready, but not after the first change: the user may leave right after it.
@@ -72,7 +72,7 @@ export function startSavingDrafts(id: string, isNewerThanDraft: boolean, signal:
     // A reload prefers the state of the tab, so that must never be older than the draft.
     saveTabState()
     const result = save(draftId, config)
-    if (result === 'kept') savedConfig = config
+    if (result === 'saved') savedConfig = config
     else if (result !== lastResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
     lastResult = result
   }

@@ -1,5 +1,11 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import { type Finding, formatPath, createYamlLocator, severities } from '../../core/index.ts'
+import {
+  type Finding,
+  formatPath,
+  createYamlLocator,
+  severities,
+  listActionableFindings,
+} from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
@@ -14,7 +20,7 @@ import { openFactInput } from '../base/routing/open-fact.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { locateFinding } from '../base/routing/place-finding.ts'
-import { listActionableFindings, useReadiness } from '../base/state/readiness.ts'
+import { useReadiness } from '../base/state/readiness.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { dispatch, computeConfigAfterAction } from '../base/state/dispatch.ts'

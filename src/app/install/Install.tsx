@@ -5,6 +5,7 @@ import {
   getActiveFleet,
   buildInstallerPatch,
   isInstallerId,
+  listActionableFindings,
 } from '../../core/index.ts'
 import {
   getFleetSupport,
@@ -24,7 +25,7 @@ import { openField } from '../base/routing/open-field.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { listActionableFindings, useReadiness } from '../base/state/readiness.ts'
+import { useReadiness } from '../base/state/readiness.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { getWizardState, useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { setExportChoices, useExportChoices } from '../export/choices.ts'

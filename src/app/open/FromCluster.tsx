@@ -17,7 +17,7 @@ import styles from './OpenExisting.module.css'
  */
 function openClusterList(): void {
   navigate('clusters')
-  openDialog({ name: 'running' })
+  openDialog({ name: 'import-running-clusters' })
 }
 
 /** If the user has pasted the output of `helm list`, its names are filled into the commands. */

@@ -1,4 +1,4 @@
-import { openDialog, useDialog } from '../base/state/open-dialog.ts'
+import { closeDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
@@ -17,21 +17,19 @@ const ShortcutsDialog = createLazyComponent(
 )
 const TeamDialog = createLazyComponent(() => import('../team/TeamDialog.tsx'), { fallback: null })
 
-const close = (): void => openDialog(null)
-
 /** The open dialog, if any. Each is loaded on first use. */
 export function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
   return (
     <LazyPart shouldHideInlineError>
-      {dialog?.name === 'about' && <AboutDialog onClose={close} />}
-      {dialog?.name === 'chart' && <ChartDialog differences={dialog.differences} onClose={close} />}
-      {dialog?.name === 'host' && <HostDialog onClose={close} />}
-      {dialog?.name === 'running' && <HostDialog onClose={close} isForClusters />}
-      {dialog?.name === 'save' && <SaveDialog parcel={dialog.parcel} onClose={close} />}
-      {dialog?.name === 'share' && <ShareNote isCopied={dialog.isCopied} onClose={close} />}
-      {dialog?.name === 'shortcuts' && <ShortcutsDialog onClose={close} />}
-      {dialog?.name === 'team' && <TeamDialog onClose={close} />}
+      {dialog?.name === 'about' && <AboutDialog onClose={closeDialog} />}
+      {dialog?.name === 'chart' && <ChartDialog differences={dialog.differences} onClose={closeDialog} />}
+      {dialog?.name === 'host' && <HostDialog onClose={closeDialog} />}
+      {dialog?.name === 'import-running-clusters' && <HostDialog onClose={closeDialog} isForClusters />}
+      {dialog?.name === 'save' && <SaveDialog parcel={dialog.parcel} onClose={closeDialog} />}
+      {dialog?.name === 'share' && <ShareNote isCopied={dialog.isCopied} onClose={closeDialog} />}
+      {dialog?.name === 'shortcuts' && <ShortcutsDialog onClose={closeDialog} />}
+      {dialog?.name === 'team' && <TeamDialog onClose={closeDialog} />}
     </LazyPart>
   )
 }

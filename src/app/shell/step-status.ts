@@ -1,12 +1,16 @@
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { type Finding, resolveInstaller, installerTraitsById } from '../../core/index.ts'
+import {
+  type Finding,
+  resolveInstaller,
+  installerTraitsById,
+  listActionableFindings,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import { isStartingPointEdited } from '../../wizard/steps/start/follow.ts'
 import { readStartAnswer } from '../../wizard/steps/start/promises.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
-import { listActionableFindings } from '../base/state/readiness.ts'
 import { summariseStepChanges } from '../base/state/running-values.ts'
 import { findCausedFindings, listStepsShowing, findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { isAnswerInEffect, type RecentAnswer } from '../base/state/recent-answers.ts'

@@ -125,7 +125,7 @@ export function StartStep(): React.JSX.Element {
         {messages.title()}
       </h1>
       <p className={styles['lead']}>{messages.lead()}</p>
-      {resumed && !isShared && <Continuing saved={resumed.saved} />}
+      {resumed && !isShared && <Continuing saved={resumed.savedAtMs} />}
       <PlaceQuestion config={config} />
       <Presets config={config} />
       <OtherStarts hasHost={deploymentMode === null} />

@@ -138,7 +138,13 @@ function FixSteps({ answer, isOther }: FixStepsProps): React.JSX.Element | null 
             {failedNode !== null && hasOpenValuesFile() ? (
               <Button
                 variant="primary"
-                onClick={() => openFailedNode(failedNode.name, failedNode.simulated, 'broken')}
+                onClick={() =>
+                  openFailedNode({
+                    realNodeName: failedNode.name,
+                    simulatedNodeName: failedNode.simulated,
+                    returnViewId: 'broken',
+                  })
+                }
               >
                 {messages.whatIf()}
               </Button>

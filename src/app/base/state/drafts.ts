@@ -98,13 +98,13 @@ export type DraftResult = WriteResult | 'unreadable'
 export function saveDraft(id: string, config: Config): DraftResult {
   if (isSameConfig(config, initialConfig)) {
     removeDraft(id)
-    return 'kept'
+    return 'saved'
   }
   const text = JSON.stringify({ saved: Date.now(), config: toStoredConfig(redactConfig(config).config) })
   const canBeReadBack = parseDraft(id, text) !== null
   if (!canBeReadBack) return 'unreadable'
   const writeResult = writeLocalStorage(buildDraftKey(id), text)
-  const isSaved = writeResult === 'kept'
+  const isSaved = writeResult === 'saved'
   if (isSaved) removeOldestDrafts(id)
   return writeResult
 }

@@ -1,7 +1,8 @@
 import { navigate } from '../routing/route.ts'
 
 // Routes files and text that the user drops or pastes on the page. They are imported as a configuration,
-// unless the visible view has registered its own reader.
+// unless the visible view has registered its own handler. A text that is no configuration can be passed on to
+// the troubleshooting view.
 
 /** The content of a drop or paste. */
 export interface DroppedContent {
@@ -10,41 +11,40 @@ export interface DroppedContent {
   readonly text: string
 }
 
-type DropReader = (dropped: DroppedContent) => void
+type DropHandler = (dropped: DroppedContent) => void
 
-let reader: DropReader | null = null
+const troubleshootingRoute = 'broken'
+
+let viewDropHandler: DropHandler | null = null
+
+/** The text that waits for the troubleshooting view to open. */
+let textToDiagnose = ''
 
 /**
- * While a view is shown, passes it everything that is dropped, or pasted outside text fields. Returns a
- * function to stop.
+ * Lets the visible view handle everything that is dropped, or pasted outside text fields. Returns a function
+ * that removes the handler.
  */
-export function registerDropReader(read: DropReader): () => void {
-  reader = read
+export function registerDropReader(handler: DropHandler): () => void {
+  viewDropHandler = handler
   return () => {
-    if (reader === read) reader = null
+    if (viewDropHandler === handler) viewDropHandler = null
   }
 }
 
-export const getDropReader = (): DropReader | null => reader
-
-let textToDiagnose = ''
+export const getDropReader = (): DropHandler | null => viewDropHandler
 
 /** Opens the troubleshooting view with a text that is not a configuration. */
 export function diagnoseText(text: string): void {
   textToDiagnose = text
-  navigate('broken')
+  navigate(troubleshootingRoute)
 }
 
-/** Returns the text that was passed to `diagnoseText`, and clears it. */
+/** Returns the text that was passed to `openTroubleshootingWithText`, and clears it. */
 export function takeTextToDiagnose(): string {
   const text = textToDiagnose
   textToDiagnose = ''
   return text
 }
-
-const isEditable = (target: EventTarget | null): boolean =>
-  target instanceof HTMLElement &&
-  (target.isContentEditable || target.matches('input, textarea, [role="textbox"]'))
 
 /**
  * Checks whether the page handles a drop or paste. It always handles files. It handles text from outside the
@@ -57,5 +57,10 @@ export function shouldHandleTransfer(
 ): boolean {
   const types = data?.types ?? []
   if (types.includes('Files')) return true
-  return types.includes('text/plain') && !isFromThisPage && !isEditable(target)
+  return types.includes('text/plain') && !isFromThisPage && !isTextField(target)
+}
+
+function isTextField(target: EventTarget | null): boolean {
+  if (!(target instanceof HTMLElement)) return false
+  return target.isContentEditable || target.matches('input, textarea, [role="textbox"]')
 }

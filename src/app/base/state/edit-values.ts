@@ -3,69 +3,85 @@ import { loadedActionsModule, dispatch } from './dispatch.ts'
 import { getWizardState } from './store.ts'
 import { yieldToEventLoop, runAfterNextFrame } from '../loading/scheduling.ts'
 
-// Applies the text that the user types into the values editor to the config.
+// Applies the text of the YAML editor to the config while the user types. A short text is applied at once. A
+// long text is applied a moment later, so that typing stays smooth.
 
 /** After a pause of this length, typing starts a new undo step. */
 const undoPauseMs = 1000
 
-/** Length from which parsing takes a noticeable part of a frame, so that the typed text is shown first. */
-const longTextChars = 20_000
+/** Parsing a text of this many characters takes a noticeable part of a frame. */
+const minLongTextLength = 20_000
 
-let lastKeystrokeTime = 0
-let undoGroup = 0
-/** Text that was typed but is not applied yet; null if there is none. */
+/** The undo step that is being typed. Changes with the same `number` are undone together. */
+const undoStep = { number: 0, lastKeystrokeMs: 0 }
+
+/** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
 
-/** A typed text and its parsed values, as an edit of this config. */
-interface ParsedText {
-  readonly typed: string
+/** The patch that `text` makes to `config`. It lets a long text be parsed before it is applied. */
+interface CachedPatch {
+  readonly text: string
   readonly config: Config
   readonly patch: ConfigPatch
 }
-let lastParsed: ParsedText | null = null
+let cachedPatch: CachedPatch | null = null
 
-/** Parses the typed text into an edit. `dispatch` calls it only once the actions are loaded. */
-function parseIntoPatch(typed: string): ConfigPatch {
-  const { config, view } = getWizardState()
-  if (lastParsed?.typed === typed && lastParsed.config === config) return lastParsed.patch
-  if (!loadedActionsModule) return {}
-  const patch = loadedActionsModule.editFile(config, typed, view.valuesYaml)
-  lastParsed = { typed, config, patch }
-  return patch
+/** Takes the editor's new text and applies it to the config, at once or after the next frame. */
+export function editValues(text: string): void {
+  const isAlreadyScheduled = pendingText !== null
+  pendingText = text
+  if (text.length < minLongTextLength) {
+    flushEditorText()
+  } else if (!isAlreadyScheduled) {
+    runAfterNextFrame(() => void applyLongText())
+  }
+}
+
+/** Applies the pending text immediately, if there is one. */
+export function flushEditorText(): void {
+  if (pendingText === null) return
+  const text = pendingText
+  pendingText = null
+  const undoStepNumber = assignKeystrokeToUndoStep()
+  // A `verbatim` action changes only what the patch says, and adapts no related settings.
+  dispatch({ type: 'verbatim', patch: () => parseIntoPatch(text) }, { undoGroup: `text ${undoStepNumber}` })
+  cachedPatch = null
+}
+
+/** Returns the text that the editor shows, valid or not. */
+export function getEditorText(): string {
+  return pendingText ?? getWizardState().config.invalidText ?? getWizardState().view.valuesYaml
+}
+
+/** Makes the next change of the text a separate undo step. */
+export function startUndoStep(): void {
+  undoStep.lastKeystrokeMs = Number.NEGATIVE_INFINITY
+}
+
+/** Returns the number of the undo step for a keystroke that happens now. Continuous typing is one step. */
+function assignKeystrokeToUndoStep(): number {
+  const nowMs = performance.now()
+  if (nowMs - undoStep.lastKeystrokeMs > undoPauseMs) undoStep.number++
+  undoStep.lastKeystrokeMs = nowMs
+  return undoStep.number
 }
 
 /** Parses a long text and applies it in separate tasks, so that neither delays a frame. */
 async function applyLongText(): Promise<void> {
+  // This call only fills the cache. The second task then finds the patch there.
   if (pendingText !== null) parseIntoPatch(pendingText)
   await yieldToEventLoop()
   flushEditorText()
 }
 
-/** The text in the values pane, valid or not. */
-export const getEditorText = (): string =>
-  pendingText ?? getWizardState().config.invalidText ?? getWizardState().view.valuesYaml
-
-/** Makes the next edit a separate undo step. */
-export function startUndoStep(): void {
-  lastKeystrokeTime = Number.NEGATIVE_INFINITY
-}
-
-/** Applies typed text; a long text is applied after the next frame. Continuous typing is one undo step. */
-export function editValues(typed: string): void {
-  const isScheduled = pendingText !== null
-  pendingText = typed
-  if (typed.length < longTextChars) flushEditorText()
-  else if (!isScheduled) runAfterNextFrame(() => void applyLongText())
-}
-
-/** Applies pending input immediately. */
-export function flushEditorText(): void {
-  if (pendingText === null) return
-  const typed = pendingText
-  pendingText = null
-  const now = performance.now()
-  if (now - lastKeystrokeTime > undoPauseMs) undoGroup++
-  lastKeystrokeTime = now
-  dispatch({ type: 'verbatim', patch: () => parseIntoPatch(typed) }, { undoGroup: `text ${undoGroup}` })
-  lastParsed = null
+/** Returns the patch that gives the config the values in `text`, and caches it. */
+function parseIntoPatch(text: string): ConfigPatch {
+  const { config, view } = getWizardState()
+  if (cachedPatch?.text === text && cachedPatch.config === config) return cachedPatch.patch
+  // The parser is loaded lazily. `dispatch` waits for it, but `applyLongText` can get here earlier.
+  if (!loadedActionsModule) return {}
+  const textBeforeTyping = view.valuesYaml
+  const patch = loadedActionsModule.editFile(config, text, textBeforeTyping)
+  cachedPatch = { text, config, patch }
+  return patch
 }

@@ -2,46 +2,58 @@ import type { JsonObject } from '../../../core/index.ts'
 import { getDottedValue } from '../../../wizard/form/conditions.ts'
 
 // Computes what a virtual cluster needs from the host cluster: nodes and a storage class. These functions
-// read the values instead of the manifests, because the first step shows the results before anything is
-// rendered.
+// read the effective values (chart defaults merged with the user's) instead of the manifests, because the
+// first step shows the results before anything is rendered.
 
-const controlPlanePath = 'controlPlane.statefulSet'
-const etcdPath = 'controlPlane.backingStore.etcd.deploy'
+const controlPlaneStatefulSetPath = 'controlPlane.statefulSet'
+const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
-const hasEtcd = (values: JsonObject): boolean => getDottedValue(values, `${etcdPath}.enabled`) === true
-
-/** Returns the number of replicas of the control plane or of deployed etcd, whichever has more. */
-export function findMaxReplicas(
-  values: JsonObject,
-  isCounted: (componentPath: string) => boolean = () => true,
-): number {
-  // A component counts only if `isCounted` accepts its path.
-  const counts = [controlPlanePath, ...(hasEtcd(values) ? [`${etcdPath}.statefulSet`] : [])]
-    .filter(isCounted)
-    .map((componentPath) => Number(getDottedValue(values, `${componentPath}.highAvailability.replicas`)))
-  return Math.max(1, ...counts.filter(Number.isInteger))
-}
-
+/** This path is relative to the settings of a StatefulSet. */
 const requiredAntiAffinityPath =
   'scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
 
+/** Returns the number of replicas of the control plane or of deployed etcd, whichever has more. */
+export function findMaxReplicas(effectiveValues: JsonObject): number {
+  return findLargestReplicaCount(effectiveValues, listStatefulSetPaths(effectiveValues))
+}
+
 /** Returns how many nodes are needed so that replicas with a required anti-affinity can all be scheduled. */
-export const countRequiredNodes = (values: JsonObject): number =>
-  findMaxReplicas(values, (componentPath) =>
-    Array.isArray(getDottedValue(values, `${componentPath}.${requiredAntiAffinityPath}`)),
+export function countRequiredNodes(effectiveValues: JsonObject): number {
+  const pathsWithAntiAffinity = listStatefulSetPaths(effectiveValues).filter((statefulSetPath) =>
+    Array.isArray(getDottedValue(effectiveValues, `${statefulSetPath}.${requiredAntiAffinityPath}`)),
   )
+  return findLargestReplicaCount(effectiveValues, pathsWithAntiAffinity)
+}
 
 /**
  * Returns the storage class of the backing store's volume; empty for the default class, null if it needs no
  * volume.
  */
-export function findRequiredStorageClass(values: JsonObject): string | null {
-  const claimPath = `${hasEtcd(values) ? `${etcdPath}.statefulSet` : controlPlanePath}.persistence.volumeClaim`
-  if (getDottedValue(values, `${claimPath}.enabled`) === false) return null
-  const isExternal = ['database.external', 'etcd.external'].some(
-    (store) => getDottedValue(values, `controlPlane.backingStore.${store}.enabled`) === true,
+export function findRequiredStorageClass(effectiveValues: JsonObject): string | null {
+  const hasEtcd = isStoreEnabled(effectiveValues, 'etcd.deploy')
+  const statefulSetPath = hasEtcd ? etcdStatefulSetPath : controlPlaneStatefulSetPath
+  const claimPath = `${statefulSetPath}.persistence.volumeClaim`
+  if (getDottedValue(effectiveValues, `${claimPath}.enabled`) === false) return null
+  const hasExternalStore =
+    isStoreEnabled(effectiveValues, 'database.external') || isStoreEnabled(effectiveValues, 'etcd.external')
+  if (hasExternalStore) return null
+  const storageClass = getDottedValue(effectiveValues, `${claimPath}.storageClass`)
+  return typeof storageClass === 'string' ? storageClass : ''
+}
+
+function isStoreEnabled(effectiveValues: JsonObject, storePath: string): boolean {
+  return getDottedValue(effectiveValues, `controlPlane.backingStore.${storePath}.enabled`) === true
+}
+
+function listStatefulSetPaths(effectiveValues: JsonObject): readonly string[] {
+  const hasEtcd = isStoreEnabled(effectiveValues, 'etcd.deploy')
+  return hasEtcd ? [controlPlaneStatefulSetPath, etcdStatefulSetPath] : [controlPlaneStatefulSetPath]
+}
+
+/** Returns the largest number of replicas among these StatefulSets, and at least 1. */
+function findLargestReplicaCount(effectiveValues: JsonObject, statefulSetPaths: readonly string[]): number {
+  const replicaCounts = statefulSetPaths.map((statefulSetPath) =>
+    Number(getDottedValue(effectiveValues, `${statefulSetPath}.highAvailability.replicas`)),
   )
-  if (isExternal) return null
-  const name = getDottedValue(values, `${claimPath}.storageClass`)
-  return typeof name === 'string' ? name : ''
+  return Math.max(1, ...replicaCounts.filter(Number.isInteger))
 }

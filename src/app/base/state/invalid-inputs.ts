@@ -1,31 +1,44 @@
 import { create } from 'zustand'
 import type { Path } from '../../../core/index.ts'
 
-// Holds the form fields whose text is invalid, and was therefore not written to the values file.
+// Holds the invalid inputs: texts in form fields that were not written to the values file. The form copies
+// them here for code that loads before the form does.
 
+/** What the page tells the user about a field with invalid text. */
 export interface ValueToCorrect {
   readonly name: string
+  /** The label of the field. */
   readonly title: string
+  /** Says what is wrong with the text. */
   readonly message: string
   /** A valid text that the user probably meant: `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
+  /** The step of the wizard that has the field. */
   readonly step: string
   /** Unset if the field does not map to a single setting. */
   readonly path?: Path | undefined
 }
 
-/**
- * A copy of the form's errors, for code that loads before the form. `toCorrect` has those that count in the
- * status; `saved` has the input that a reload restores.
- */
-export const useInvalidInputs = create<{ toCorrect: readonly ValueToCorrect[]; saved?: object | undefined }>(
-  () => ({ toCorrect: [] }),
-)
+interface InvalidInputState {
+  /**
+   * The invalid inputs that the page reports. A field is reported only once the form has marked it as
+   * touched.
+   */
+  readonly toCorrect: readonly ValueToCorrect[]
+  /**
+   * All invalid inputs, reported or not; undefined if there are none. They are saved so that a reload can
+   * restore them, and only the form knows their shape.
+   */
+  readonly saved?: object | undefined
+}
 
-export const useValuesToCorrect = () => useInvalidInputs(({ toCorrect }) => toCorrect)
+export const useInvalidInputs = create<InvalidInputState>(() => ({ toCorrect: [] }))
 
-/**
- * Whether any field has text that is not in the file, even one that was left too recently to count in the
- * status.
- */
-export const hasInvalidInput = (): boolean => useInvalidInputs.getState().saved !== undefined
+export function useValuesToCorrect(): readonly ValueToCorrect[] {
+  return useInvalidInputs((state) => state.toCorrect)
+}
+
+/** Whether any field has invalid text, even if the page does not report it yet. */
+export function hasInvalidInput(): boolean {
+  return useInvalidInputs.getState().saved !== undefined
+}

@@ -6,27 +6,41 @@ export interface Notice {
   readonly tone: 'info' | 'warning' | 'error'
   /** The message, which says what happened in the past tense. */
   readonly text: string
-  /** Part of the text to highlight. */
+  /** A part of `text` that is shown in bold. */
   readonly subject?: string
   readonly action?: { readonly title: string; readonly onClick: () => void }
-  /** Offers an action that can wait. It reappears after other notices until it is answered. */
+  /** Keeps an `info` notice from disappearing by itself. It is for notices whose action can wait. */
   readonly isOffer?: true
 }
 
-/** Warnings, errors and offers stay until they are answered; other notices disappear. */
-export const isPersistentNotice = ({ tone, isOffer }: Notice): boolean => tone !== 'info' || isOffer === true
+/** The first notice is the visible one. Any others are persistent, and appear again when it is dismissed. */
+const useNoticeStack = create<{ readonly notices: readonly Notice[] }>()(() => ({ notices: [] }))
 
-/** The first notice is visible. A persistent notice that it covers waits behind it. */
-const store = create<{ readonly notices: readonly Notice[] }>()(() => ({ notices: [] }))
+/** Whether a notice stays until the user dismisses it. Other notices disappear by themselves. */
+export function isPersistentNotice(notice: Notice): boolean {
+  return notice.tone !== 'info' || notice.isOffer === true
+}
 
-/** Shows a notice and replaces the previous one. */
-export const notify = (notice: Notice): void =>
-  store.setState(({ notices }) => ({
-    notices: [notice, ...(isPersistentNotice(notice) ? [] : notices.filter(isPersistentNotice))],
-  }))
+/**
+ * Shows a notice. A persistent notice replaces all earlier ones. Any other notice hides earlier persistent
+ * notices only while it is shown.
+ */
+export function notify(notice: Notice): void {
+  useNoticeStack.setState(({ notices }) => {
+    const waitingNotices = isPersistentNotice(notice) ? [] : notices.filter(isPersistentNotice)
+    return { notices: [notice, ...waitingNotices] }
+  })
+}
 
-/** Removes one notice, or all of them. */
-export const dismissNotice = (notice?: Notice): void =>
-  store.setState(({ notices }) => ({ notices: notice ? notices.filter((other) => other !== notice) : [] }))
+export function dismissNotice(notice: Notice): void {
+  useNoticeStack.setState(({ notices }) => ({ notices: notices.filter((other) => other !== notice) }))
+}
 
-export const useNotice = (): Notice | null => store(({ notices }) => notices[0] ?? null)
+export function dismissAllNotices(): void {
+  useNoticeStack.setState({ notices: [] })
+}
+
+/** Returns the visible notice; null if there is none. */
+export function useNotice(): Notice | null {
+  return useNoticeStack(({ notices }) => notices[0] ?? null)
+}

@@ -11,18 +11,36 @@ export interface ChartDifferences {
   readonly changes: readonly SettingChange[]
 }
 
-/** A dialog of the page and what it is about. */
+/** Opens the dialog that precedes a download. */
+interface SaveDialogRequest {
+  readonly name: 'save'
+  /** What the user wants to download. */
+  readonly parcel: DeliveryKind
+}
+
+/** A dialog of the page, with the data that it needs. */
 type DialogRequest =
-  | { readonly name: 'about' | 'host' | 'running' | 'shortcuts' | 'team' }
+  | { readonly name: 'about' | 'shortcuts' | 'team' }
+  // This dialog asks for facts about the host cluster.
+  | { readonly name: 'host' }
+  | { readonly name: 'import-running-clusters' }
   | { readonly name: 'share'; readonly isCopied: Promise<boolean> }
   | { readonly name: 'chart'; readonly differences: ChartDifferences }
-  | { readonly name: 'save'; readonly parcel: DeliveryKind }
+  | SaveDialogRequest
 
 /** The open dialog; null if there is none. */
 export const useDialog = create<DialogRequest | null>()(() => null)
 
+/** Tells zustand to replace the state, instead of merging the new state into it. */
+const shouldReplaceState = true
+
 /**
- * Opens a dialog and closes the previous one; null only closes it. A feature can thus open another's dialog
- * without importing it.
+ * Opens a dialog and closes the previous one. A feature can thus open another's dialog without importing it.
  */
-export const openDialog = (request: DialogRequest | null): void => useDialog.setState(request, true)
+export function openDialog(request: DialogRequest): void {
+  useDialog.setState(request, shouldReplaceState)
+}
+
+export function closeDialog(): void {
+  useDialog.setState(null, shouldReplaceState)
+}

@@ -8,11 +8,13 @@ import { readLocalStorage, writeLocalStorage } from './storage.ts'
 const languageKey = 'vcluster-wizard.language'
 
 /** Finds the supported language for a tag, ignoring its region: `de-AT` gives `de`. */
-const parseLanguageId = (text: string | null): LanguageId | undefined =>
-  languages.find(({ id }) => id === text?.toLowerCase().split('-')[0])?.id
+function parseLanguageId(languageTag: string | null): LanguageId | undefined {
+  const tagWithoutRegion = languageTag?.toLowerCase().split('-')[0]
+  return languages.find(({ id }) => id === tagWithoutRegion)?.id
+}
 
 /** The language selected by the user, otherwise the first supported browser language, otherwise English. */
-function chooseLanguage(): LanguageId {
+function findPreferredLanguage(): LanguageId {
   return (
     parseLanguageId(readLocalStorage(languageKey)) ??
     navigator.languages.map(parseLanguageId).find((id) => id !== undefined) ??
@@ -22,7 +24,7 @@ function chooseLanguage(): LanguageId {
 
 /** Loads the user's language. Falls back to English if its translations cannot be loaded. */
 export async function startLanguage(): Promise<void> {
-  const id = chooseLanguage()
+  const id = findPreferredLanguage()
   try {
     await loadInitialMessages(id)
     document.documentElement.lang = id
@@ -34,7 +36,7 @@ export async function startLanguage(): Promise<void> {
 }
 
 /** Saves the language for the next page load. False if the browser does not allow it. */
-export const rememberLanguage = (id: LanguageId): boolean => writeLocalStorage(languageKey, id) === 'kept'
+export const rememberLanguage = (id: LanguageId): boolean => writeLocalStorage(languageKey, id) === 'saved'
 
 type Theme = 'system' | 'light' | 'dark'
 
@@ -46,36 +48,35 @@ function readStoredTheme(): Theme {
   return value === 'light' || value === 'dark' ? value : 'system'
 }
 
-/** The selected theme and the current system theme. */
-const themeStore = create<{ readonly chosen: Theme; readonly isDark: boolean }>()(() => ({
-  chosen: 'system',
-  isDark: false,
+const useThemeStore = create<{ readonly selectedTheme: Theme; readonly isSystemDark: boolean }>()(() => ({
+  selectedTheme: 'system',
+  isSystemDark: false,
 }))
 
-function applyTheme(chosen: Theme): void {
-  if (chosen === 'system') delete document.documentElement.dataset['theme']
-  else document.documentElement.dataset['theme'] = chosen
-  themeStore.setState({ chosen, isDark: querySystemDark().matches })
+function applyTheme(selectedTheme: Theme): void {
+  if (selectedTheme === 'system') delete document.documentElement.dataset['theme']
+  else document.documentElement.dataset['theme'] = selectedTheme
+  useThemeStore.setState({ selectedTheme, isSystemDark: querySystemDark().matches })
 }
 
 /** Applies the saved theme before the first paint and follows the system theme. */
 export function startTheme(): void {
-  querySystemDark().addEventListener('change', () => applyTheme(themeStore.getState().chosen))
+  querySystemDark().addEventListener('change', () => applyTheme(useThemeStore.getState().selectedTheme))
   applyTheme(readStoredTheme())
 }
 
 /** Selects a theme and saves it if the browser allows it. */
-export function setTheme(next: Theme): void {
-  writeLocalStorage(themeKey, next)
-  applyTheme(next)
+export function setTheme(theme: Theme): void {
+  writeLocalStorage(themeKey, theme)
+  applyTheme(theme)
 }
 
-/** The selected theme. */
-export const useTheme = (): Theme => themeStore((state) => state.chosen)
+export const useTheme = (): Theme => useThemeStore((state) => state.selectedTheme)
 
-/** The effective theme: `system` is resolved to light or dark. */
-export const useShownTheme = (): 'light' | 'dark' =>
-  themeStore(({ chosen, isDark }) => {
-    if (chosen !== 'system') return chosen
-    return isDark ? 'dark' : 'light'
+/** Returns the selected theme, with `system` resolved to light or dark. */
+export function useShownTheme(): 'light' | 'dark' {
+  return useThemeStore(({ selectedTheme, isSystemDark }) => {
+    if (selectedTheme !== 'system') return selectedTheme
+    return isSystemDark ? 'dark' : 'light'
   })
+}

@@ -2,22 +2,26 @@ import { type Readiness, assessReadiness } from '../../../core/index.ts'
 import { createDeepEqualSelector, useWizard, type WizardState } from './store.ts'
 import { useValuesToCorrect } from './invalid-inputs.ts'
 
-// Computes the overall status of the configuration ("readiness") from its findings and from the number of
-// form fields with invalid text.
+// Computes how ready the configuration is to be installed, from its findings and from the number of form
+// fields with invalid text.
 
-export { listActionableFindings } from '../../../core/index.ts'
+type ReadinessSelector = (state: WizardState) => Readiness
 
-/**
- * There is one memoised selector for each number of invalid fields, so that the status is computed once per
- * state.
- */
-const selectors: ((state: WizardState) => Readiness)[] = []
-const getReadinessSelector = (invalidFieldCount: number): ((state: WizardState) => Readiness) =>
-  (selectors[invalidFieldCount] ??= createDeepEqualSelector(({ view, config }) =>
+/** All components share these memoised selectors, so that the readiness is computed once per state. */
+const selectorsByInvalidFieldCount = new Map<number, ReadinessSelector>()
+
+/** Returns the readiness. All parts of the page that show it use this hook, so that they agree. */
+export function useReadiness(): Readiness {
+  const invalidFieldCount = useValuesToCorrect().length
+  return useWizard(getReadinessSelector(invalidFieldCount))
+}
+
+function getReadinessSelector(invalidFieldCount: number): ReadinessSelector {
+  const cachedSelector = selectorsByInvalidFieldCount.get(invalidFieldCount)
+  if (cachedSelector) return cachedSelector
+  const selector: ReadinessSelector = createDeepEqualSelector(({ view, config }) =>
     assessReadiness(view, config, invalidFieldCount),
-  ))
-
-/**
- * The overall status, which is the same in the step list, below the form, in Install and in the phone layout.
- */
-export const useReadiness = (): Readiness => useWizard(getReadinessSelector(useValuesToCorrect().length))
+  )
+  selectorsByInvalidFieldCount.set(invalidFieldCount, selector)
+  return selector
+}

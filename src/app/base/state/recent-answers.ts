@@ -2,8 +2,8 @@ import { create } from 'zustand'
 import { useWizard } from './store.ts'
 import type { WizardState } from './wizard-state.ts'
 
-// Remembers the options ("answers") that the user chose on the current step, so that a note below each
-// control can describe their side effects.
+// Keeps a log of the answers that the user gave to the questions of the current step, so that a note below
+// each control can describe their side effects.
 
 /** An answer that the user gave on the current step, with the states before and after it. */
 export interface RecentAnswer {
@@ -18,20 +18,31 @@ export interface RecentAnswer {
  */
 export const useRecentAnswers = create<readonly RecentAnswer[]>()(() => [])
 
-export const rememberAnswer = (answer: RecentAnswer): void =>
-  useRecentAnswers.setState(
-    (answers) => [...answers.filter(({ control }) => control !== answer.control), answer],
-    true,
-  )
+/** Tells zustand to replace the list, instead of merging it like an object. */
+const shouldReplaceState = true
 
-export const forgetAnswers = (): void => useRecentAnswers.setState([], true)
+export function rememberAnswer(newAnswer: RecentAnswer): void {
+  const answersOfOtherControls = useRecentAnswers
+    .getState()
+    .filter((answer) => answer.control !== newAnswer.control)
+  useRecentAnswers.setState([...answersOfOtherControls, newAnswer], shouldReplaceState)
+}
+
+/** Empties the log. The answers themselves stay in the config. */
+export function forgetAnswers(): void {
+  useRecentAnswers.setState([], shouldReplaceState)
+}
 
 /** Whether the answer is part of the current config, which means that it was not undone. */
-export const isAnswerInEffect = ({ after }: RecentAnswer, { config, undoStack }: WizardState): boolean =>
-  config === after.config || undoStack.includes(after.config)
+export function isAnswerInEffect(answer: RecentAnswer, { config, undoStack }: WizardState): boolean {
+  const configAfterAnswer = answer.after.config
+  return config === configAfterAnswer || undoStack.includes(configAfterAnswer)
+}
 
-/** The latest answer to one of these controls; null if there is none, or if it was undone. */
-export function useRecentAnswer(controls: readonly string[]): RecentAnswer | null {
-  const answer = useRecentAnswers((answers) => answers.findLast(({ control }) => controls.includes(control)))
-  return useWizard((state) => (answer && isAnswerInEffect(answer, state) ? answer : null))
+/** Returns the latest answer to one of these controls; null if there is none, or if it was undone. */
+export function useRecentAnswer(controlIds: readonly string[]): RecentAnswer | null {
+  const latestAnswer = useRecentAnswers((answers) =>
+    answers.findLast((answer) => controlIds.includes(answer.control)),
+  )
+  return useWizard((state) => (latestAnswer && isAnswerInEffect(latestAnswer, state) ? latestAnswer : null))
 }

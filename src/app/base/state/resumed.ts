@@ -1,11 +1,17 @@
 import { create } from 'zustand'
 
-/** Set if this visit began with the user's earlier work instead of the defaults. */
-interface ResumedWork {
-  /** Time of its last change, in milliseconds since 1970; null if it is unknown. */
-  readonly saved: number | null
+// Records whether this visit began with a configuration that was restored from the user's earlier work, so
+// that the first step can say so.
+
+interface RestoredConfigInfo {
+  /** The time of the last change, in milliseconds since 1970; null if it is unknown. */
+  readonly savedAtMs: number | null
 }
 
-export const useResumedWork = create<ResumedWork | null>()(() => null)
+/** The state is null if no configuration was restored. */
+export const useResumedWork = create<RestoredConfigInfo | null>()(() => null)
 
-export const setResumedWork = (resumed: ResumedWork | null): void => useResumedWork.setState(resumed, true)
+export function setResumedWork(info: RestoredConfigInfo | null): void {
+  const shouldReplaceState = true
+  useResumedWork.setState(info, shouldReplaceState)
+}

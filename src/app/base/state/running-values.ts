@@ -1,70 +1,89 @@
 import type { ChangeAnalysis, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
-import { getAtPath, deriveValuesOnly } from '../../../core/index.ts'
+import { getAtPath, deriveValuesOnly, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { summariseValuesBlock } from '../../../wizard/help/block-words.ts'
 import type { WizardState } from './store.ts'
 
-// When the user changes a running virtual cluster, summaries show the old value next to the new one:
-// `20 Gi, was 10`. This file builds those texts. In `Changes`, `from` is the running configuration and `to`
-// the edited one.
+// When the user edits a running virtual cluster, summaries show the value that runs now next to the new one:
+// `20 Gi, was 10`. This file builds those texts.
 
-const runningStateCache = new WeakMap<ChangeAnalysis['runningRelease'], WizardState>()
+/** Reads one value from the state of the page, and formats it for a summary: `20 Gi`. */
+type ValueFormatter = (state: WizardState) => string
 
-/** The page state for the running configuration; null if there is none. */
-function buildRunningState(state: WizardState): WizardState | null {
-  const from = state.view.runningChanges?.runningRelease
-  if (!from) return null
-  const cachedState = runningStateCache.get(from)
-  if (cachedState) return cachedState
-  const config = { ...state.config, chart: from.catalog.minor, overrides: from.overrides }
-  const { effective, manifests } = from
-  const view = { ...deriveValuesOnly(config, from.catalog), effective, manifests }
-  const running = { ...state, config, view, catalog: from.catalog }
-  runningStateCache.set(from, running)
-  return running
-}
+type Release = ChangeAnalysis['runningRelease']
 
-/** Formats the old value without the suffix that both share: `was 10` for `20 Gi` and `10 Gi`. */
-function formatWasPhrase(newText: string, oldText: string): string {
-  const [newWords, oldWords] = [newText.split(' '), oldText.split(' ')]
-  while (oldWords.length > 1 && oldWords.at(-1) === newWords.at(-1)) {
-    oldWords.pop()
-    newWords.pop()
-  }
-  return t`was ${oldWords.join(' ')}`
-}
+const stateByRunningRelease = new WeakMap<Release, WizardState>()
 
-/** Describes the running configuration if it differs from the current one: `10 Gi`. */
-export function describeRunningValue(
-  state: WizardState,
-  format: (state: WizardState) => string,
-): string | null {
-  const running = buildRunningState(state)
-  if (!running) return null
-  const [newText, oldText] = [format(state), format(running)]
-  return newText === oldText || oldText === '' ? null : oldText
-}
-
-/** Appends the running value: `20 Gi, was 10`. */
-export function appendRunningValue(state: WizardState, format: (state: WizardState) => string): string {
-  const oldText = describeRunningValue(state, format)
-  const newText = format(state)
-  return oldText === null ? newText : `${newText}, ${formatWasPhrase(newText, oldText)}`
+/** Returns `20 Gi, was 10` if the user has changed the value, and otherwise only `20 Gi`. */
+export function appendRunningValue(state: WizardState, formatValue: ValueFormatter): string {
+  const runningText = describeRunningValue(state, formatValue)
+  const newText = formatValue(state)
+  return runningText === null ? newText : joinNewAndRunningText(newText, runningText)
 }
 
 /**
- * Summarises the changes in one step, most severe first: the first change if it is short, otherwise their
- * number.
+ * Returns the value that runs now, such as `10 Gi`. Returns null if nothing runs, or the value is unchanged
+ * or empty.
+ */
+export function describeRunningValue(state: WizardState, formatValue: ValueFormatter): string | null {
+  const runningState = buildRunningState(state)
+  if (!runningState) return null
+  const newText = formatValue(state)
+  const runningText = formatValue(runningState)
+  if (runningText === newText || runningText === '') return null
+  return runningText
+}
+
+/**
+ * Summarises the changed settings of one step of the wizard. If the first row is a replica count or a volume,
+ * the result is like `20 Gi, was 10`. Otherwise it is like `3 changes`.
  */
 export function summariseStepChanges(
   { runningRelease, newRelease }: ChangeAnalysis,
-  rows: readonly ChangedValueRow[],
+  rowsWorstFirst: readonly ChangedValueRow[],
 ): string {
-  const path = rows[0]?.path ?? []
-  // Describe the first changed setting on its own, once with its new and once with its old value.
-  const [newText, oldText] = [newRelease, runningRelease].map(({ effective }) =>
-    summariseValuesBlock(path.slice(0, -1), { [path.at(-1) ?? '']: getAtPath(effective, path) ?? null }),
-  )
-  if (newText && oldText && newText !== oldText) return `${newText}, ${formatWasPhrase(newText, oldText)}`
-  return rows.length === 1 ? t`1 change` : t`${rows.length} changes`
+  const path = rowsWorstFirst[0]?.path ?? []
+  const newText = summariseSetting(newRelease, path)
+  const runningText = summariseSetting(runningRelease, path)
+  const hasDifferentSummaries = newText !== '' && runningText !== '' && newText !== runningText
+  if (hasDifferentSummaries) return joinNewAndRunningText(newText, runningText)
+  const changeCount = rowsWorstFirst.length
+  return changeCount === 1 ? t`1 change` : t`${changeCount} changes`
+}
+
+/** Returns a text such as `3 replicas` or `10 Gi`. It is empty for settings that have no such summary. */
+function summariseSetting({ effective }: Release, path: Path): string {
+  const parentPath = path.slice(0, -1)
+  const key = path.at(-1) ?? ''
+  const value = getAtPath(effective, path) ?? null
+  return summariseValuesBlock(parentPath, { [key]: value })
+}
+
+/**
+ * Returns the state that the page would have if the form showed the running release; null if nothing runs.
+ * The same formatter can thus read the running value and the new one.
+ */
+function buildRunningState(state: WizardState): WizardState | null {
+  const runningRelease = state.view.runningChanges?.runningRelease
+  if (!runningRelease) return null
+  const cachedState = stateByRunningRelease.get(runningRelease)
+  if (cachedState) return cachedState
+  const { catalog, overrides, effective, manifests } = runningRelease
+  const config = { ...state.config, chart: catalog.minor, overrides }
+  const view = { ...deriveValuesOnly(config, catalog), effective, manifests }
+  const runningState = { ...state, config, view, catalog }
+  stateByRunningRelease.set(runningRelease, runningState)
+  return runningState
+}
+
+/** Joins `20 Gi` and `10 Gi` to `20 Gi, was 10`. The words with which both texts end are not repeated. */
+function joinNewAndRunningText(newText: string, runningText: string): string {
+  const newWords = newText.split(' ')
+  const runningWords = runningText.split(' ')
+  while (runningWords.length > 1 && runningWords.at(-1) === newWords.at(-1)) {
+    runningWords.pop()
+    newWords.pop()
+  }
+  const runningPhrase = t`was ${runningWords.join(' ')}`
+  return `${newText}, ${runningPhrase}`
 }

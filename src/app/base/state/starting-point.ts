@@ -1,3 +1,4 @@
+import type { Config, ConfigPatch } from '../../../core/config.ts'
 import type { JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
@@ -7,38 +8,47 @@ import { setResumedWork } from './resumed.ts'
 import { forgetHistory } from './tab-state.ts'
 import { initialConfig } from './initial-config.ts'
 
-// Actions that replace the whole configuration: with a team's starting values, or with those of a first
-// visit.
+// Actions that replace the whole configuration: with a starting point that the user's team provides, or with
+// the configuration of a first visit.
 
-/** Starts from the values of a team. */
-export function chooseTeamStart({
-  title,
-  values,
-}: {
+interface TeamStartingPoint {
   readonly title: string
   readonly values: JsonObject
-}): void {
-  const onDone = (): void => notify({ tone: 'info', text: t`Applied ${title}`, subject: title })
-  dispatch({ type: 'team', title, values }, { controlId: 'preset', onDone })
 }
 
-/** A patch is merged into the config, so it must set each key that it removes to undefined. */
-const unsetAllKeys = (section: object): object =>
-  Object.fromEntries(Object.keys(section).map((key) => [key, undefined]))
+/** The ID of the form control in which the user chooses a starting point. */
+const startingPointControlId = 'preset'
 
-/** Returns to the configuration of a first visit, as one undo step. */
+export function chooseTeamStart({ title, values }: TeamStartingPoint): void {
+  const showNotice = (): void => notify({ tone: 'info', text: t`Applied ${title}`, subject: title })
+  dispatch({ type: 'team', title, values }, { controlId: startingPointControlId, onDone: showNotice })
+}
+
+/**
+ * Returns to the configuration of a first visit. Undo can take this back until the page is reloaded, but the
+ * earlier work is no longer kept in the tab's storage.
+ */
 export function startOver(): void {
   setResumedWork(null)
+  discardFormInputs()
+  // A `verbatim` action changes only what the patch says, and adapts no related settings.
+  dispatch({ type: 'verbatim', patch: buildResetPatch }, { onDone: forgetHistory })
+}
+
+/** Drops the text that was typed into form fields. The code of the form is loaded lazily. */
+function discardFormInputs(): void {
   void import('../form/form.ts').then(({ discardInputs }) => discardInputs(), reportLoadFailure)
-  dispatch(
-    {
-      type: 'verbatim',
-      patch: ({ release, cluster }) => ({
-        ...initialConfig,
-        release: { ...unsetAllKeys(release), ...initialConfig.release },
-        cluster: { ...unsetAllKeys(cluster), ...initialConfig.cluster },
-      }),
-    },
-    { onDone: forgetHistory },
-  )
+}
+
+function buildResetPatch({ release, cluster }: Config): ConfigPatch {
+  return {
+    ...initialConfig,
+    release: { ...unsetAllKeys(release), ...initialConfig.release },
+    cluster: { ...unsetAllKeys(cluster), ...initialConfig.cluster },
+  }
+}
+
+/** Sets every key to undefined. A patch is merged into the config, so this is how it removes keys. */
+function unsetAllKeys(section: object): object {
+  return Object.fromEntries(Object.keys(section).map((key) => [key, undefined]))
 }

@@ -1,19 +1,22 @@
 import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
 
-// Wrappers around local storage and session storage that never throw, and the keys under which drafts are
-// stored.
+// Wrappers around local storage and session storage that never throw, and the keys under which drafts and
+// page URLs are stored.
 
-/** Common prefix of all draft keys. */
+/** All draft keys start like this. Drafts that are already stored would be lost if it changed. */
 export const draftPrefix = 'vcluster-wizard.draft.2.'
 
-/** Storage key for the draft of a tab. */
-export const buildDraftKey = (id: string): string => draftPrefix + id
+/** The key in session storage for the page URL that this tab last wrote, as JSON. */
+export const addressKey = 'vcluster-wizard.address'
 
-/** Storage key for the last address of a draft, by which another tab recognises it. */
-export const buildDraftAddressKey = (id: string): string => `vcluster-wizard.address.${id}`
+/** Returns the storage key for the draft of a tab. */
+export const buildDraftKey = (draftId: string): string => draftPrefix + draftId
+
+/** Returns the storage key for the last page URL of a draft. Another tab recognises the draft by that URL. */
+export const buildDraftAddressKey = (draftId: string): string => `vcluster-wizard.address.${draftId}`
 
 /** Result of a write: `full` if the storage quota is used up, `blocked` if the browser allows no storage. */
-export type WriteResult = 'kept' | 'full' | 'blocked'
+export type WriteResult = 'saved' | 'full' | 'blocked'
 
 /** Reads from local storage; null if the key is missing or storage is blocked. */
 export function readLocalStorage(key: string): string | null {
@@ -29,9 +32,10 @@ export function readLocalStorage(key: string): string | null {
 export function writeLocalStorage(key: string, text: string): WriteResult {
   try {
     localStorage.setItem(key, text)
-    return 'kept'
+    return 'saved'
   } catch (error) {
-    return error instanceof DOMException && error.name === 'QuotaExceededError' ? 'full' : 'blocked'
+    const isQuotaExceeded = error instanceof DOMException && error.name === 'QuotaExceededError'
+    return isQuotaExceeded ? 'full' : 'blocked'
   }
 }
 
@@ -66,9 +70,6 @@ export function writeSessionStorage(key: string, text: string | null): boolean {
     return false
   }
 }
-
-/** Session storage key for the address that this tab last wrote, as JSON. */
-export const addressKey = 'vcluster-wizard.address'
 
 /** Existing storage keys with this prefix. */
 export function listLocalStorageKeys(prefix: string): readonly string[] {

@@ -15,15 +15,18 @@ const tabStateKey = 'vcluster-wizard.work'
 
 const maxSavedUndoSteps = 20
 
+/** Undo steps that must stay in memory only. */
+const undoStepsExcludedFromStorage = new WeakSet<Config>()
+
 /** The state that a reload restores. Unlike a draft, it has the secrets, and no other tab can read it. */
 interface TabState {
   /** The user's own configuration, not validated yet; undefined if there is none. */
   readonly config: Json | undefined
-  /** The latest steps that Undo takes back, not validated yet. */
+  /** The configurations to which Undo returns, not validated yet. */
   readonly past: readonly Json[]
-  /** The share link that is shown without edits, in front of that configuration. */
+  /** Set if the tab shows a share link, without edits, instead of the user's own configuration. */
   readonly link: string | null
-  /** Invalid input by the names of its fields. */
+  /** The invalid text in form fields, by field name. */
   readonly inputs: JsonObject
 }
 
@@ -42,38 +45,57 @@ export function readTabState(): TabState | null {
   }
 }
 
-const excludedConfigs = new WeakSet<Config>()
-
-/** Keeps the history so far, with its secrets, out of the storage. Undo still has it until a reload. */
-export function forgetHistory(): void {
-  for (const config of getWizardState().undoStack) excludedConfigs.add(config)
-  saveTabState()
-}
-
-/** Saves the state of this tab. False if the user has work that could not be saved. */
+/** Saves the state of this tab. Returns false if the user has work that could not be saved. */
 export function saveTabState(): boolean {
-  const { config: shownConfig, undoStack } = getWizardState()
-  const link = findUneditedLink(shownConfig)?.fragment
-  // While a share link is shown without edits, the user's own work is the last undo step.
-  const userConfig = link === undefined ? shownConfig : undoStack.at(-1)
-  const config =
-    userConfig && !isSameConfig(userConfig, initialConfig) ? toStoredConfig(userConfig) : undefined
-  const inputs = useInvalidInputs.getState().saved
-  const undoSteps = undoStack
-    .filter((pastConfig) => !excludedConfigs.has(pastConfig))
-    .slice(-maxSavedUndoSteps)
-  const storedUndoSteps =
-    link === undefined && undoSteps.length > 0 ? undoSteps.map(toStoredConfig) : undefined
-  const write = (steps: typeof storedUndoSteps): boolean =>
-    writeSessionStorage(tabStateKey, JSON.stringify({ config, past: steps, link, inputs }))
-  if (write(storedUndoSteps)) return true
-  // If the state is too large, save it without the undo history, which matters less than the work.
-  if (write(undefined)) return true
-  // An outdated state would hide the newer draft.
+  const state = collectTabState()
+  if (writeTabState(state)) return true
+  // The state may be too large. The undo steps matter less than the rest.
+  if (writeTabState({ ...state, past: undefined })) return true
+  // A reload prefers the tab state to the draft in local storage, so an outdated state must not remain.
   writeSessionStorage(tabStateKey, null)
-  const hasNothingToSave = !config && !inputs
+  const hasNothingToSave = state.config === undefined && state.inputs === undefined
   return hasNothingToSave
 }
 
-export const describeUnsavedTab = (): string =>
-  t`Your browser cannot save this tab, so a reload could lose your work. Share or download it first.`
+/**
+ * Keeps the undo steps so far, with their secrets, out of the storage. Undo still has them until a reload.
+ */
+export function forgetHistory(): void {
+  for (const undoStep of getWizardState().undoStack) undoStepsExcludedFromStorage.add(undoStep)
+  saveTabState()
+}
+
+export function describeUnsavedTab(): string {
+  return t`Your browser cannot save this tab, so a reload could lose your work. Share or download it first.`
+}
+
+/**
+ * Returns the state under the keys with which it is stored. Parts that are undefined are left out of the
+ * JSON.
+ */
+function collectTabState() {
+  const { config: shownConfig, undoStack } = getWizardState()
+  const linkFragment = findUneditedLink(shownConfig)?.fragment
+  const isShowingShareLink = linkFragment !== undefined
+  // Opening a share link has made the user's own configuration the last undo step.
+  const userConfig = isShowingShareLink ? undoStack.at(-1) : shownConfig
+  const hasUserEdits = userConfig !== undefined && !isSameConfig(userConfig, initialConfig)
+  return {
+    config: hasUserEdits ? toStoredConfig(userConfig) : undefined,
+    past: isShowingShareLink ? undefined : toStoredUndoSteps(undoStack),
+    link: linkFragment,
+    inputs: useInvalidInputs.getState().saved,
+  }
+}
+
+/** Returns the latest undo steps that may be stored; undefined if there are none. */
+function toStoredUndoSteps(undoStack: readonly Config[]) {
+  const storableSteps = undoStack.filter((undoStep) => !undoStepsExcludedFromStorage.has(undoStep))
+  if (storableSteps.length === 0) return undefined
+  return storableSteps.slice(-maxSavedUndoSteps).map(toStoredConfig)
+}
+
+/** Returns whether the state was written. */
+function writeTabState(state: object): boolean {
+  return writeSessionStorage(tabStateKey, JSON.stringify(state))
+}

@@ -13,79 +13,96 @@ import { initialConfig, setInitialConfig } from './initial-config.ts'
 // Reads and activates a team file, which contains a team's own rules and defaults for facts about its
 // clusters, such as the purpose or the installer.
 
-function activateTeamFile(file: SiteTeamFile | null): void {
-  useTeamFile.setState(file, true)
-  setTeam(buildTeamCheck(file?.read.ok ? file.read.team : null))
-}
+/** The parser rejects larger files, so only their start needs to be read. */
+const maxTeamFileBytes = 4 * 1024 * 1024
 
-/** Lets comments in the values file accept findings. */
-export const enableAcceptComments = (): void => activateTeamFile(useTeamFile.getState())
-
-/**
- * Uses the rules and defaults in a file until the page is closed. An invalid file is reported, and none of it
- * is used.
- */
-export async function applyTeamText(name: string, text: string): Promise<void> {
-  const read = readTeamFile(text)
-  activateTeamFile({ name, text, read })
-  if (read.ok) await applyTeamFacts(read.team)
-  else {
-    const action = { title: t`Show`, onClick: () => openDialog({ name: 'team' }) }
-    notify({ tone: 'error', text: formatTeamTitle({ name, text, read }), action })
-  }
-}
-
-/** Larger files are rejected by the reader, so only their start is needed. */
-const maxBytes = 4 * 1024 * 1024
-
-/** Reads a selected or dropped file. False if it is not text. */
+/** Applies a selected or dropped team file. Returns false if it cannot be read as text. */
 export async function applyTeamFile(file: File): Promise<boolean> {
   const bytes = await file
-    .slice(0, maxBytes)
+    .slice(0, maxTeamFileBytes)
     .arrayBuffer()
     .catch(() => null)
-  const decoded = bytes && decodeFile(new Uint8Array(bytes))
-  if (decoded) await applyTeamText(file.name, decoded.text)
-  return decoded !== null
-}
-
-/** Removes the file for this visit. */
-export const removeTeamFile = (): void => activateTeamFile(null)
-
-/**
- * Fills in the facts that the user has not stated. A page without work starts with them, so that there is
- * nothing to undo.
- */
-async function applyTeamFacts({ cluster = {} }: Team): Promise<void> {
-  await loadActionsModule()
-  const { config } = getWizardState()
-  const isNew = isSameConfig(config, initialConfig)
-  setInitialConfig(
-    computeConfigAfterAction({ type: 'edit', patch: buildFactsPatch(initialConfig, cluster) }, initialConfig),
-  )
-  if (isNew) await initialiseState(initialConfig)
-  else dispatchEdit((latestConfig) => buildFactsPatch(latestConfig, cluster))
+  if (bytes === null) return false
+  const decodedFile = decodeFile(new Uint8Array(bytes))
+  if (decodedFile === null) return false
+  await applyTeamText(file.name, decodedFile.text)
+  return true
 }
 
 /**
- * Returns a patch with the team's facts that the user has not set: host facts that are null, and an
- * unconfirmed purpose or installer. The config calls those two `intent` and `tool`.
+ * Uses the rules and defaults of a team file until the page is closed. An invalid file is reported, and none
+ * of it is used.
  */
-function buildFactsPatch(config: Config, { purpose, installer, ...host }: TeamCluster): ConfigPatch {
-  const { cluster } = config
-  const isUnconfirmed = (fact: AssumedFactId): boolean => cluster.confirmed?.includes(fact) !== true
-  const teamFacts = {
-    ...Object.fromEntries(
-      Object.entries(host).filter(([fact]) => cluster[fact as keyof Config['cluster']] === null),
-    ),
-    ...(purpose !== undefined && isUnconfirmed('purpose') && { intent: purpose }),
-    ...(installer !== undefined && isUnconfirmed('installer') && { tool: installer }),
+export async function applyTeamText(fileName: string, text: string): Promise<void> {
+  const parseResult = readTeamFile(text)
+  const teamFile: SiteTeamFile = { name: fileName, text, read: parseResult }
+  activateTeamFile(teamFile)
+  if (parseResult.ok) {
+    await applyTeamFacts(parseResult.team)
+  } else {
+    const action = { title: t`Show`, onClick: () => openDialog({ name: 'team' }) }
+    notify({ tone: 'error', text: formatTeamTitle(teamFile), action })
   }
-  const confirmed = [
-    ...('intent' in teamFacts ? (['purpose'] as const) : []),
-    ...('tool' in teamFacts ? (['installer'] as const) : []),
-  ]
-  return confirmed.length > 0
-    ? confirmFacts(config, confirmed, { cluster: teamFacts })
-    : { cluster: teamFacts }
+}
+
+/** Stops using the team file for this visit. */
+export function removeTeamFile(): void {
+  activateTeamFile(null)
+}
+
+/**
+ * Makes the page honour comments in the values file that accept a finding. The team check evaluates those
+ * comments, so this installs it even if there is no team file.
+ */
+export function enableAcceptComments(): void {
+  const teamFileOrNull = useTeamFile.getState()
+  activateTeamFile(teamFileOrNull)
+}
+
+/** Stores the file, and installs the team check with its rules. A missing or invalid file has no rules. */
+function activateTeamFile(teamFile: SiteTeamFile | null): void {
+  const shouldReplaceState = true
+  useTeamFile.setState(teamFile, shouldReplaceState)
+  const parseResult = teamFile?.read
+  const team = parseResult?.ok ? parseResult.team : null
+  setTeam(buildTeamCheck(team))
+}
+
+/**
+ * Fills in the facts that the user has not stated, both in the current config and in the one that "Start
+ * over" returns to.
+ */
+async function applyTeamFacts({ cluster: teamFacts = {} }: Team): Promise<void> {
+  await loadActionsModule()
+  const hasUserEdits = !isSameConfig(getWizardState().config, initialConfig)
+  const patch = buildFactsPatch(initialConfig, teamFacts)
+  const initialConfigWithFacts = computeConfigAfterAction({ type: 'edit', patch }, initialConfig)
+  setInitialConfig(initialConfigWithFacts)
+  if (hasUserEdits) {
+    dispatchEdit((latestConfig) => buildFactsPatch(latestConfig, teamFacts))
+  } else {
+    // The page starts again with the facts, so that they do not become an undo step.
+    await initialiseState(initialConfigWithFacts)
+  }
+}
+
+/** Returns a patch with those of the team's facts that the user has not stated. */
+function buildFactsPatch(config: Config, { purpose, installer, ...hostFacts }: TeamCluster): ConfigPatch {
+  const isUnset = (factName: string): boolean => config.cluster[factName as keyof Config['cluster']] === null
+  const isUnconfirmed = (factId: AssumedFactId): boolean =>
+    config.cluster.confirmed?.includes(factId) !== true
+  const unsetHostFacts = Object.entries(hostFacts).filter(([factName]) => isUnset(factName))
+  let cluster: NonNullable<ConfigPatch['cluster']> = Object.fromEntries(unsetHostFacts)
+  const factsToConfirm: AssumedFactId[] = []
+  // The config stores the purpose as `intent`, and the installer as `tool`.
+  if (purpose !== undefined && isUnconfirmed('purpose')) {
+    cluster = { ...cluster, intent: purpose }
+    factsToConfirm.push('purpose')
+  }
+  if (installer !== undefined && isUnconfirmed('installer')) {
+    cluster = { ...cluster, tool: installer }
+    factsToConfirm.push('installer')
+  }
+  if (factsToConfirm.length === 0) return { cluster }
+  return confirmFacts(config, factsToConfirm, { cluster })
 }

@@ -2,7 +2,8 @@ import { create } from 'zustand'
 import type { ReadTeamResult } from '../../../core/checks/team/index.ts'
 import { t } from '../../../i18n/index.ts'
 
-/** The file with the rules and defaults of a team. */
+// Holds the team file that the page uses. In such a file, a team defines its own rules and defaults.
+
 export interface SiteTeamFile {
   readonly name: string
   readonly text: string
@@ -16,7 +17,9 @@ export const useTeamFile = create<SiteTeamFile | null>()(() => null)
 /**
  * Returns a title such as `Platform team rules`. For an invalid file, it names the line of the first problem.
  */
-export function formatTeamTitle({ read }: SiteTeamFile): string {
-  if (!read.ok) return t`Rules not loaded, line ${read.problems[0]?.line ?? 1}`
-  return read.team.title === undefined ? t`Team rules` : t`${read.team.title} rules`
+export function formatTeamTitle(teamFile: SiteTeamFile): string {
+  const parseResult = teamFile.read
+  if (!parseResult.ok) return t`Rules not loaded, line ${parseResult.problems[0]?.line ?? 1}`
+  const teamName = parseResult.team.title
+  return teamName === undefined ? t`Team rules` : t`${teamName} rules`
 }

@@ -10,21 +10,29 @@ import { lookUpDottedSetting } from '../text/setting-facts.ts'
  * Whether to show an entry: its condition must be met and, for a field, the chart must have the setting and
  * accept it.
  */
-export function isEntryShown(entry: StepEntry, state: FormState): boolean {
-  const { config, view, catalog } = state
-  if (entry.when?.(config, view) === false) return false
+export function isEntryShown(entry: StepEntry, formState: FormState): boolean {
+  const { config, view, catalog } = formState
+  const isConditionViolated = entry.when?.(config, view) === false
+  if (isConditionViolated) return false
   // A question needs at least two answers to choose from.
-  if ('questionId' in entry) return entry.answers(state).length > 1
-  const facts = lookUpDottedSetting(catalog, entry.path)
-  if (facts === null || facts.isRejectedByChart) return false
-  // A rarely used setting is shown only if the user has set it.
-  return !entry.isHiddenUnlessSet || getAtPath(config.overrides, facts.path) !== undefined
+  if ('questionId' in entry) return entry.answers(formState).length > 1
+  const setting = lookUpDottedSetting(catalog, entry.path)
+  if (setting === null || setting.isRejectedByChart) return false
+  if (!entry.isHiddenUnlessSet) return true
+  return getAtPath(config.overrides, setting.path) !== undefined
 }
 
-/** Like `isEntryShown`, but also checks `when`: the conditions of the sections around the entry. */
-export const isPlaceShown = (
+/**
+ * Whether a location in the form is visible: no condition of the groups around it is violated, and its entry,
+ * if it has one, is shown.
+ */
+export function isPlaceShown(
   { entry, conditions }: Pick<FormLocation, 'entry' | 'conditions'>,
-  state: FormState,
-): boolean =>
-  conditions.every((condition) => condition?.(state.config, state.view) !== false) &&
-  (!entry || isEntryShown(entry, state))
+  formState: FormState,
+): boolean {
+  const isInHiddenGroup = conditions.some(
+    (condition) => condition?.(formState.config, formState.view) === false,
+  )
+  if (isInHiddenGroup) return false
+  return !entry || isEntryShown(entry, formState)
+}

@@ -8,35 +8,50 @@ import { navigate } from '../routing/route.ts'
 interface WhatIfState {
   /** The simulated failure. It never changes the values. */
   readonly failure: Failure | null
-  /** Name of the node if it has really failed. Nothing may then restart the pods that are left. */
-  readonly failedNode: string | null
-  /** Step or view from which the simulation was opened. */
-  readonly view: string
-  /** Document title of that view. If it is empty, that view takes the focus when the simulation closes. */
-  readonly title: string
+  /**
+   * The name of the node if the failure is real. The advice must then avoid restarting the surviving pods.
+   */
+  readonly realFailedNodeName: string | null
+  /** The ID of the step or view to which closing the simulation returns. */
+  readonly returnViewId: string
+  /**
+   * The document title to restore on closing. With a title, the focus returns to the button that opened the
+   * simulation. If it is empty, the focus goes to the heading of the view.
+   */
+  readonly returnTitle: string
+}
+
+/** A node of the host cluster that has really failed. */
+interface FailedNodeRequest {
+  readonly realNodeName: string
+  /** The node that stands for the real one in the simulation. */
+  readonly simulatedNodeName: string
+  readonly returnViewId: string
 }
 
 export const useWhatIfState = create<WhatIfState>()(() => ({
   failure: null,
-  failedNode: null,
-  view: '',
-  title: '',
+  realFailedNodeName: null,
+  returnViewId: '',
+  returnTitle: '',
 }))
 
-/** The URL fragment of the "what if" view. */
+/** The ID of the "what if" view, which is also its URL fragment. */
 export const whatIfAddress = 'what-if'
 
-/** Opens the "what if" view from the step or view `view`. */
-export function openWhatIf(view: string): void {
-  useWhatIfState.setState({ failedNode: null, view, title: document.title })
+/** Opens the "what if" view. A failure that the user has already selected stays selected. */
+export function openWhatIf(returnViewId: string): void {
+  useWhatIfState.setState({ realFailedNodeName: null, returnViewId, returnTitle: document.title })
   navigate(whatIfAddress)
 }
 
-/**
- * Opens the "what if" view for the real node `name`, which has failed. `simulatedNode` stands for it in the
- * simulation.
- */
-export function openFailedNode(name: string, simulatedNode: string, view: string): void {
-  useWhatIfState.setState({ failure: { nodes: [simulatedNode] }, failedNode: name, view, title: '' })
+/** Opens the "what if" view to show the consequences of a real node failure. */
+export function openFailedNode({ realNodeName, simulatedNodeName, returnViewId }: FailedNodeRequest): void {
+  useWhatIfState.setState({
+    failure: { nodes: [simulatedNodeName] },
+    realFailedNodeName: realNodeName,
+    returnViewId,
+    returnTitle: '',
+  })
   navigate(whatIfAddress)
 }

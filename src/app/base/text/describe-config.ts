@@ -5,8 +5,10 @@ import type { Config } from '../../../core/config.ts'
 
 // Small helpers that describe, name and compare whole configurations.
 
-const countLeaves = (value: Json): number =>
-  isObject(value) ? Object.values(value).reduce<number>((sum, child) => sum + countLeaves(child), 0) : 1
+function countLeaves(value: Json): number {
+  if (!isObject(value)) return 1
+  return Object.values(value).reduce<number>((sum, child) => sum + countLeaves(child), 0)
+}
 
 /** Counts the settings in some values: `1 setting`, `12 settings`. A list counts as one. */
 export function formatSettingCount(values: Json): string {
@@ -18,21 +20,30 @@ export function formatSettingCount(values: Json): string {
 export const describeConfig = ({ release, chart, overrides }: Config): string =>
   t`${release.name} in ${release.namespace}, chart ${chart}, ${formatSettingCount(overrides)}`
 
-/** Base name for downloads: the release name without characters that file systems reject. */
-export const buildDownloadBaseName = ({ config }: { readonly config: Config } = getWizardState()): string =>
-  config.release.name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'
+/** Matches a run of characters that are unsafe in a file name, such as `: ` in `a: b`. */
+const unsafeCharactersPattern = /[^\w.-]+/g
+
+/** Returns the base name for downloads: the release name without characters that file systems reject. */
+export function buildDownloadBaseName({ config }: { readonly config: Config } = getWizardState()): string {
+  return config.release.name.replaceAll(unsafeCharactersPattern, '-') || 'vcluster'
+}
+
+export function isSameConfig(first: Config, second: Config): boolean {
+  return isSameJson(toComparableJson(first), toComparableJson(second))
+}
+
+function toComparableJson(config: Config): Json {
+  const earlierAnswers = config.aside
+  const answersWithUserEdits = earlierAnswers.filter(hasUserEditsToRestore)
+  // The cast is safe, because a config is plain JSON.
+  return { ...config, aside: answersWithUserEdits } as unknown as Json
+}
 
 /**
- * Converts a config to JSON for comparing it. `aside` holds earlier choices of the user, each with the values
- * that the choice writes (`plain`) and those that the user had (`wanted`). If both are equal, there is
- * nothing to restore, so the entry is ignored. The cast is safe: a config is plain JSON.
+ * The config remembers earlier answers, to restore the user's values if an answer is selected again. An
+ * answer whose values the user never edited has nothing to restore.
  */
-const toComparableJson = (config: Config): Json =>
-  ({
-    ...config,
-    aside: config.aside.filter(({ plain, wanted }) => !isSameJson(plain, wanted)),
-  }) as unknown as Json
-
-/** Whether two configurations are equal. */
-export const isSameConfig = (a: Config, b: Config): boolean =>
-  isSameJson(toComparableJson(a), toComparableJson(b))
+function hasUserEditsToRestore(earlierAnswer: Config['aside'][number]): boolean {
+  const { plain: valuesWrittenByAnswer, wanted: userValues } = earlierAnswer
+  return !isSameJson(valuesWrittenByAnswer, userValues)
+}

@@ -4,8 +4,8 @@ import { formatKindTitle, listSyncedKinds } from '../../../wizard/steps/workload
 
 // Describes RBAC permissions in a sentence, such as "Lets vCluster read nodes in the whole host cluster."
 
-/** Resources whose names do not explain them, by `resource.group`. The core API group is empty. */
-const plainNames: Readonly<Record<string, () => string>> = {
+/** Fixed display names, by `resource.group`. The name of the core API group is empty. */
+const displayNamesByResource: Readonly<Record<string, () => string>> = {
   'pods.': () => t`pods`,
   'nodes.': () => t`nodes`,
   'nodes/proxy.': () => t`the kubelet API`,
@@ -14,53 +14,71 @@ const plainNames: Readonly<Record<string, () => string>> = {
   'customresourcedefinitions.apiextensions.k8s.io': () => 'CRDs',
 }
 
-/** The parts of the sentence, in their order: scope, access and wording. */
-const clauses = [
-  ['namespace', 'write', (names: string) => t`write ${names} in its namespace`],
-  ['namespace', 'read', (names: string) => t`read ${names} in its namespace`],
-  ['cluster', 'write', (names: string) => t`write ${names} in the whole host cluster`],
-  ['cluster', 'read', (names: string) => t`read ${names} in the whole host cluster`],
-] as const
-
-const maxNames = 6
-
-const formatList = (items: readonly string[]): string =>
-  new Intl.ListFormat(getLanguageId() === 'en' ? 'en-GB' : getLanguageId()).format(items)
-
-/**
- * The display names of the resources. A subresource such as `nodes/status` is left out if its resource is
- * listed.
- */
-function listResourceNames(permissions: readonly Permission[], titles: readonly string[]): readonly string[] {
-  // Permissions for named objects come last: in "certain Secrets and pods", "certain" would seem to apply to
-  // both.
-  const sorted = permissions.toSorted((a, b) => Number(a.isNamed) - Number(b.isNamed))
-  const names = sorted.flatMap(({ group, resource, isNamed }) => {
-    const plainName = plainNames[`${resource}.${group}`]?.()
-    const isSubresource = permissions.some(
-      (parent) => parent.group === group && resource.startsWith(`${parent.resource}/`),
-    )
-    if (plainName === undefined && isSubresource) return []
-    const name = plainName ?? titles.find((title) => title.toLowerCase() === resource) ?? resource
-    return isNamed ? t`certain ${name}` : name
-  })
-  const uniqueNames = [...new Set(names)]
-  // The text "n more resources" takes the last of the `maxNames` places.
-  const hiddenCount = uniqueNames.length - maxNames + 1
-  return uniqueNames.length > maxNames
-    ? [...uniqueNames.slice(0, maxNames - 1), t`${hiddenCount} more resources`]
-    : uniqueNames
+/** The part of the sentence that covers the permissions with one scope and access. */
+interface Clause extends Pick<Permission, 'scope' | 'access'> {
+  readonly format: (resourceNames: string) => string
 }
 
-/** Returns an empty string if there are no permissions. */
+const clausesInOrder: readonly Clause[] = [
+  { scope: 'namespace', access: 'write', format: (names) => t`write ${names} in its namespace` },
+  { scope: 'namespace', access: 'read', format: (names) => t`read ${names} in its namespace` },
+  { scope: 'cluster', access: 'write', format: (names) => t`write ${names} in the whole host cluster` },
+  { scope: 'cluster', access: 'read', format: (names) => t`read ${names} in the whole host cluster` },
+]
+
+const maxNamesPerClause = 6
+
+/** Returns the sentence, or an empty string if there are no permissions. */
 export function describePermissions(permissions: readonly Permission[], catalog: Catalog): string {
-  const titles = listSyncedKinds(catalog).map(({ kind }) => formatKindTitle(kind))
-  const parts = clauses.flatMap(([scope, access, format]) => {
-    const names = listResourceNames(
-      permissions.filter((permission) => permission.scope === scope && permission.access === access),
-      titles,
+  const kindTitles = listSyncedKinds(catalog).map(({ kind }) => formatKindTitle(kind))
+  const clauseTexts: string[] = []
+  for (const { scope, access, format } of clausesInOrder) {
+    const clausePermissions = permissions.filter(
+      (permission) => permission.scope === scope && permission.access === access,
     )
-    return names.length > 0 ? format(formatList(names)) : []
-  })
-  return parts.length > 0 ? t`Lets vCluster ${formatList(parts)}.` : ''
+    const names = shortenNameList(listResourceNames(clausePermissions, kindTitles))
+    if (names.length > 0) clauseTexts.push(format(formatList(names)))
+  }
+  return clauseTexts.length > 0 ? t`Lets vCluster ${formatList(clauseTexts)}.` : ''
+}
+
+/**
+ * Lists the display names of the resources, without duplicates. A subresource such as `nodes/status` is left
+ * out if its parent is listed, unless it has a fixed display name.
+ * @param kindTitles supply the usual spelling, such as `ConfigMaps` for `configmaps`
+ */
+function listResourceNames(
+  permissions: readonly Permission[],
+  kindTitles: readonly string[],
+): readonly string[] {
+  // Permissions that are limited by `resourceNames` come last: in "certain Secrets and pods", "certain" would
+  // seem to apply to both.
+  const sortedPermissions = permissions.toSorted((a, b) => Number(a.isNamed) - Number(b.isNamed))
+  const names = new Set<string>()
+  for (const permission of sortedPermissions) {
+    const { group, resource } = permission
+    const fixedName = displayNamesByResource[`${resource}.${group}`]?.()
+    if (fixedName === undefined && isParentListed(permission, permissions)) continue
+    const name = fixedName ?? kindTitles.find((title) => title.toLowerCase() === resource) ?? resource
+    names.add(permission.isNamed ? t`certain ${name}` : name)
+  }
+  return [...names]
+}
+
+function isParentListed({ group, resource }: Permission, permissions: readonly Permission[]): boolean {
+  return permissions.some((parent) => parent.group === group && resource.startsWith(`${parent.resource}/`))
+}
+
+/** Replaces the end of a long list with a text such as "3 more resources", which counts as one name. */
+function shortenNameList(names: readonly string[]): readonly string[] {
+  if (names.length <= maxNamesPerClause) return names
+  const shownNames = names.slice(0, maxNamesPerClause - 1)
+  const hiddenCount = names.length - shownNames.length
+  return [...shownNames, t`${hiddenCount} more resources`]
+}
+
+function formatList(items: readonly string[]): string {
+  const languageId = getLanguageId()
+  const locale = languageId === 'en' ? 'en-GB' : languageId
+  return new Intl.ListFormat(locale).format(items)
 }

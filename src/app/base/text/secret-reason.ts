@@ -1,6 +1,9 @@
 import type { RedactedSecret } from '../../../core/exchange/share/index.ts'
 import { t } from '../../../i18n/index.ts'
 
+// Secrets are removed from the values before they are shared. This file translates the reason why a value was
+// taken for a secret.
+
 const reasonTexts: Readonly<Record<RedactedSecret['reason'], () => string>> = {
   'password in an address': () => t`password in an address`,
   'private key': () => t`private key`,

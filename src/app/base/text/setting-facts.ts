@@ -9,39 +9,57 @@ import { formatFullPath } from '../../../wizard/search/path-text.ts'
 
 // Looks up what the chart's schema says about a setting, such as its type and default, and caches the result.
 
-const cache = new WeakMap<Catalog, Map<string, ChartSetting | null>>()
-/** Limits the cache, because users can create any number of keys. */
+type SettingsByPathText = Map<string, ChartSetting | null>
+
+const cachesByCatalog = new WeakMap<Catalog, SettingsByPathText>()
+
+/** Limits each cache, because users can create any number of keys. */
 const maxCachedSettings = 5000
 
+/** Matches a key that is the index of a list item, such as `0`. */
+const listIndexPattern = /^\d+$/
+
 /**
- * Returns null if the chart lacks the setting. Otherwise it returns the same object each time, as form fields
- * require.
- * @param text the path as text, if it is already known
+ * Returns null if the chart lacks the setting. Otherwise it returns the same object each time, as the form
+ * requires.
+ * @param pathText the key in the cache; pass it if it is already known
  */
 export function lookUpSetting(
   catalog: Catalog,
   path: Path,
-  text = formatFullPath(path),
+  pathText = formatFullPath(path),
 ): ChartSetting | null {
-  let factsByPath = cache.get(catalog)
-  if (!factsByPath || factsByPath.size > maxCachedSettings) {
-    factsByPath = new Map()
-    cache.set(catalog, factsByPath)
-  }
-  let facts = factsByPath.get(text)
-  if (facts === undefined) {
-    facts = findChartSetting(catalog, path)
-    // The schema has no defaults for the keys of free-form maps, such as `requests.cpu`. List items have
-    // none: Helm replaces lists.
-    // A key of only digits is the index of a list item.
-    const isInList = path.some((key) => /^\d+$/.test(key))
-    if (facts && facts.default === undefined && !isInList)
-      facts = { ...facts, default: getAtPath(catalog.defaults, path) }
-    factsByPath.set(text, facts)
-  }
-  return facts
+  const cache = getCache(catalog)
+  const cachedSetting = cache.get(pathText)
+  if (cachedSetting !== undefined) return cachedSetting
+  const setting = findSettingWithDefault(catalog, path)
+  cache.set(pathText, setting)
+  return setting
 }
 
 /** Like `lookUpSetting`, for a dotted path whose keys contain no dots. */
-export const lookUpDottedSetting = (catalog: Catalog, dotted: string): ChartSetting | null =>
-  lookUpSetting(catalog, dotted.split('.'), dotted)
+export function lookUpDottedSetting(catalog: Catalog, dottedPath: string): ChartSetting | null {
+  return lookUpSetting(catalog, dottedPath.split('.'), dottedPath)
+}
+
+/** Returns the cache of a catalog. A full cache is replaced with an empty one. */
+function getCache(catalog: Catalog): SettingsByPathText {
+  const cache = cachesByCatalog.get(catalog)
+  if (cache && cache.size <= maxCachedSettings) return cache
+  const emptyCache: SettingsByPathText = new Map()
+  cachesByCatalog.set(catalog, emptyCache)
+  return emptyCache
+}
+
+/**
+ * The schema has no defaults for the keys of free-form maps, such as `requests.cpu`, so this takes them from
+ * the chart's values.
+ */
+function findSettingWithDefault(catalog: Catalog, path: Path): ChartSetting | null {
+  const setting = findChartSetting(catalog, path)
+  if (!setting || setting.default !== undefined) return setting
+  // Helm replaces a list as a whole, so no default applies within a list item.
+  const isInList = path.some((key) => listIndexPattern.test(key))
+  if (isInList) return setting
+  return { ...setting, default: getAtPath(catalog.defaults, path) }
+}

@@ -4,24 +4,38 @@ import { steps } from '../../../wizard/steps/index.ts'
 import { listStepFields, valueEditingSteps } from '../../../wizard/steps/field-index.ts'
 import { backingStores } from '../../../wizard/steps/backing-store/stores.ts'
 
+// Finds a title for a setting that can be understood outside the form, for example in a list of changes.
+
 const etcdPrefix = 'controlPlane.backingStore.etcd.deploy.'
 
-/** Names for fields whose titles are ambiguous outside their table. */
-const specialTitles: Readonly<Record<string, () => string>> = {
+/** These replace field titles that are clear only next to the other fields of the form. */
+const replacementTitlesByPath: Readonly<Record<string, () => string>> = {
   [`${etcdPrefix}statefulSet.persistence.volumeClaim.size`]: () => t`etcd volumes`,
   'controlPlane.statefulSet.persistence.volumeClaim.size': () => t`Volumes`,
 }
 
-/** Returns the title of a setting's field, or its path if no step has one. */
+/** Returns the title of a setting's form field, or its path if the form has no such field. */
 export function findSettingTitle(path: Path): string {
-  const dotted = path.join('.')
-  // A store is chosen with the question of a whole step. `enabled` is the path of the store's switch.
-  if (dotted === 'controlPlane.backingStore' || backingStores.some(({ enabled }) => enabled === dotted))
-    return translate(steps.find(({ id }) => id === 'backing-store')?.title ?? '')
-  const specialTitle = Object.hasOwn(specialTitles, dotted) ? specialTitles[dotted] : undefined
-  if (specialTitle) return specialTitle()
-  const field = valueEditingSteps.flatMap(listStepFields).find((candidate) => candidate.path === dotted)
+  const dottedPath = path.join('.')
+  // The backing store has no field, so it gets the title of the step in which it is selected.
+  if (isBackingStoreSelection(dottedPath)) {
+    const backingStoreStep = steps.find(({ id }) => id === 'backing-store')
+    return translate(backingStoreStep?.title ?? '')
+  }
+  const getReplacementTitle = Object.hasOwn(replacementTitlesByPath, dottedPath)
+    ? replacementTitlesByPath[dottedPath]
+    : undefined
+  if (getReplacementTitle) return getReplacementTitle()
+  const allFields = valueEditingSteps.flatMap(listStepFields)
+  const field = allFields.find((candidate) => candidate.path === dottedPath)
   if (!field) return formatPath(path)
   const title = translate(field.title)
-  return dotted.startsWith(etcdPrefix) && !title.includes('etcd') ? t`etcd: ${title}` : title
+  const shouldMentionEtcd = dottedPath.startsWith(etcdPrefix) && !title.includes('etcd')
+  return shouldMentionEtcd ? t`etcd: ${title}` : title
+}
+
+/** Whether a path is the whole backing store block, or the switch that enables one of the stores. */
+function isBackingStoreSelection(dottedPath: string): boolean {
+  const switchPaths = backingStores.map((store) => store.enabled)
+  return dottedPath === 'controlPlane.backingStore' || switchPaths.includes(dottedPath)
 }

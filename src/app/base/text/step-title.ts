@@ -4,28 +4,39 @@ import { steps } from '../../../wizard/steps/index.ts'
 import { setLastFocusedField } from '../state/last-focused-field.ts'
 import { forgetAnswers } from '../state/recent-answers.ts'
 
+// Handles what happens when the user moves from one step of the wizard to another.
+
 const productName = 'vCluster Wizard'
 
 /**
- * Sets the document title, and returns a ref for the step's heading. When the step changes, the heading takes
- * the focus, so that screen readers start there, and the field in use is reset. `customTitle` is the title of
- * a view that replaces the step.
+ * Returns the ref for the heading of a step. When the step opens, this sets the document title and focuses
+ * the heading, so that screen readers start there.
+ * @param customTitle the title of a view that is shown in place of the step
  */
-export function useStepTitle(id: string, customTitle?: string): React.RefObject<HTMLHeadingElement | null> {
-  const step = steps.find((candidate) => candidate.id === id)
-  const heading = useRef<HTMLHeadingElement>(null)
-  const name = customTitle ?? (step && translate(step.title))
-  const title = name && `${name} - ${productName}`
+export function useStepTitle(
+  stepId: string,
+  customTitle?: string,
+): React.RefObject<HTMLHeadingElement | null> {
+  const headingRef = useRef<HTMLHeadingElement>(null)
+  const step = steps.find(({ id }) => id === stepId)
+  const stepTitle = customTitle ?? (step && translate(step.title))
+  const documentTitle = stepTitle && `${stepTitle} - ${productName}`
   useLayoutEffect(() => {
-    if (!title) return undefined
+    if (!documentTitle) return undefined
     // On a newly opened page, the title is still the bare product name. The focus stays at the top then.
-    const hasNavigated = document.title !== productName && document.title !== title
-    document.title = title
-    if (hasNavigated) heading.current?.focus()
-    return () => {
-      setLastFocusedField(null)
-      forgetAnswers()
-    }
-  }, [title])
-  return heading
+    const hasNavigated = document.title !== productName && document.title !== documentTitle
+    document.title = documentTitle
+    if (hasNavigated) headingRef.current?.focus()
+    return clearStepActivity
+  }, [documentTitle])
+  return headingRef
+}
+
+/**
+ * Clears what the page has recorded about the user's activity on the step that closes. The config is not
+ * affected.
+ */
+function clearStepActivity(): void {
+  setLastFocusedField(null)
+  forgetAnswers()
 }

@@ -1,0 +1,87 @@
+import { useId } from 'react'
+import { useForm } from 'react-hook-form'
+import * as z from 'zod/mini'
+import type { RunningReleaseState } from '../../core/config.ts'
+import { parseKubeVersion } from '../../core/index.ts'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
+import { TextInput } from '../../ui/Field.tsx'
+import { createSchemaResolver } from '../base/form/schema-resolver.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { messages } from './messages.ts'
+import styles from './UpgradePane.module.css'
+
+// Questions that appear above an upgrade plan if the plan depends on a fact that the page does not know.
+
+const hostVersionSchema = z.object({
+  kubeVersion: z.string().check(
+    z.trim(),
+    z.refine((text) => parseKubeVersion(text)),
+  ),
+})
+
+/**
+ * The user is asked only whether the first install was before 0.33. This version stands for any such install.
+ */
+const oldInstallMinor = '0.32'
+
+/**
+ * Asks for the Kubernetes version of the host cluster, which the virtual cluster follows during part of the
+ * upgrade.
+ */
+export function HostVersionQuestion(): React.JSX.Element {
+  const inputId = useId()
+  // Leaving the field submits it, so an error must not take the focus back.
+  const { register, handleSubmit } = useForm({
+    resolver: createSchemaResolver(hostVersionSchema),
+    shouldFocusError: false,
+  })
+  const submit = handleSubmit((hostFacts) => dispatchEdit({ cluster: hostFacts }))
+  function submitOnEnter(event: React.KeyboardEvent): void {
+    if (event.key === 'Enter') void submit()
+  }
+  return (
+    <div className={styles['question']}>
+      <label htmlFor={inputId}>{messages.hostVersionQuestion()}</label>
+      <p>{messages.hostVersionHelp()}</p>
+      <TextInput
+        id={inputId}
+        mono
+        placeholder="1.35"
+        {...register('kubeVersion', { onBlur: () => void submit() })}
+        onKeyDown={submitOnEnter}
+      />
+    </div>
+  )
+}
+
+/**
+ * Asks whether the virtual cluster was installed before 0.33. If so, it refuses to start with a different
+ * backing store. A newer one starts without its data.
+ */
+export function InstallVersionQuestion({
+  runningRelease,
+}: {
+  readonly runningRelease: RunningReleaseState
+}): React.JSX.Element {
+  const labelId = useId()
+  function saveAnswer(answer: string): void {
+    const firstInstallMinor = answer === 'yes' ? oldInstallMinor : runningRelease.chart
+    dispatchEdit({ cluster: { previous: { ...runningRelease, created: firstInstallMinor } } })
+  }
+  return (
+    <div className={styles['question']}>
+      <b id={labelId}>{messages.installedBeforeQuestion()}</b>
+      <p>{messages.installedBeforeHelp()}</p>
+      <SegmentedControl
+        name="created"
+        labelledBy={labelId}
+        options={[
+          { value: 'yes', label: messages.yes() },
+          { value: 'no', label: messages.no() },
+        ]}
+        value={null}
+        onChange={saveAnswer}
+      />
+    </div>
+  )
+}

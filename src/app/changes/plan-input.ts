@@ -1,0 +1,40 @@
+import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
+import type { Config } from '../../core/config.ts'
+import { resolveInstaller } from '../../core/index.ts'
+import { type PlanInput, commandTakesValuesFile } from '../../core/operate/plan/plan.ts'
+import { messages } from './messages.ts'
+
+// The web page and the command line share the code that plans an upgrade. This file prepares its input from
+// the configuration in the page.
+
+export function buildPagePlanInput(
+  { runningRelease, newRelease, chart }: ChangeAnalysis,
+  config: Config,
+): PlanInput {
+  // The ID `name` stands for both the release name and the namespace. Until the user confirms them, the
+  // commands have placeholders for them.
+  const areNamesConfirmed = config.cluster.confirmed?.includes('name') === true
+  return {
+    config,
+    runningRelease,
+    newRelease,
+    chart,
+    // In the page, the user gets the files as a download, so the plan only says to unpack them.
+    buildSaveFilesBlocks: (files) => {
+      const fileNames = files.map(({ name }) => name).join(', ')
+      return [{ kind: 'text', text: messages.unpackFilesInstruction(fileNames) }]
+    },
+    installer: resolveInstaller(config),
+    assumedReleaseFields: areNamesConfirmed ? [] : ['name', 'namespace'],
+  }
+}
+
+/**
+ * Whether the upgrade commands read the values file that the page generates, so that the user's own files are
+ * not needed.
+ */
+export function readsValuesFile(config: Config): boolean {
+  // The label identifies the release within a folder, so it is set only if a folder was opened.
+  const wasOpenedFromFolder = config.cluster.previous?.label !== undefined
+  return !wasOpenedFromFolder && commandTakesValuesFile({ installer: resolveInstaller(config) })
+}
