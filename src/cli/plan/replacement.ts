@@ -100,9 +100,10 @@ export function findReplacement(change: LoadedChange): ReleaseReplacement | null
 
 /** A replacement as JSON, with the same fields as any other plan. */
 export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
-  const { kind: _, consequences, versionsFromComments, ...fields } = replacement
+  const { kind: _, consequences, versionsFromComments, newChartSupport, ...fields } = replacement
   return {
     ...fields,
+    support: newChartSupport,
     ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
     effects: [toEffectJson(releaseReplacedEffect)],
     changes: fields.identity.map((identityChange) => ({

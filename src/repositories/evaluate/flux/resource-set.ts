@@ -40,7 +40,7 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
   const inputs = getTracedMaps(resourceSet, ['spec', 'inputs'])
   const isPermuted = getTracedString(resourceSet, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
   if (isPermuted || getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0) {
-    report(t`Inputs from providers, and combinations of inputs, are unknown.`, { isOurLimitation: true })
+    report(t`Inputs from providers, and combinations of inputs, are unknown.`, { mayBeCorrect: true })
     if (isPermuted || inputs.length === 0) return []
   }
   // The templates are converted to Go templates, so that the code for Argo CD's ApplicationSets can render
