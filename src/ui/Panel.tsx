@@ -2,7 +2,9 @@ import { classNames } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
 import styles from './Panel.module.css'
 
-/** A surface with a border for related content, which sets its own padding. */
+// The parts of a panel: its bordered box, its rows, and a short status text to put in them.
+
+/** A box with a border around related content. It has no padding, so the content must bring its own. */
 export function Panel({ className, ...rest }: React.ComponentProps<'div'>): React.JSX.Element {
   return <div {...rest} className={classNames(styles['panel'], className)} />
 }
@@ -12,26 +14,26 @@ export function PanelRow({ className, ...rest }: React.ComponentProps<'div'>): R
   return <div {...rest} className={classNames(styles['row'], className)} />
 }
 
-/** Severity of a status; `plain` is neutral. */
+/** The colour and icon of a status text; `plain` is neutral. */
 export type Tone = 'ok' | 'warning' | 'error' | 'plain'
 
-const icons: Readonly<Record<Tone, IconName>> = {
+const iconsByTone: Readonly<Record<Tone, IconName>> = {
   ok: 'check',
   warning: 'warning',
   error: 'error',
   plain: 'info',
 }
 
-interface VerdictProps {
+interface StatusTextProps {
   readonly tone: Tone
   readonly children: React.ReactNode
 }
 
-/** A short status with an icon in the colour of its severity. */
-export function VerdictLine({ tone, children }: VerdictProps): React.JSX.Element {
+/** A short status, such as a warning, with the icon and the colour of its tone. */
+export function VerdictLine({ tone, children }: StatusTextProps): React.JSX.Element {
   return (
     <span className={classNames(styles['verdict'], styles[tone])}>
-      <Icon name={icons[tone]} size={15} />
+      <Icon name={iconsByTone[tone]} size={15} />
       <span>{children}</span>
     </span>
   )

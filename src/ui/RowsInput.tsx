@@ -10,127 +10,69 @@ import styles from './RowsInput.module.css'
 export interface InputRow {
   readonly cells: readonly string[]
   /**
-   * Set if the map has this entry by default. Its key cannot be edited, and this default value applies while
-   * its value cell is empty.
+   * Set if the map has this entry by default. Its key cannot be edited, and this text applies while its value
+   * cell is empty.
    */
-  readonly fallback?: string
+  readonly defaultText?: string
 }
 
 interface InputColumn {
   readonly title: string
   readonly placeholder: string
-  /** Replaces the placeholder in some rows. */
-  readonly hint?: ((cells: readonly string[]) => string | undefined) | undefined
-  /** A symbol that is shown in front of a text input. */
-  readonly sign?: string | undefined
-  /** Like `sign`, but starts a new line on phones. */
-  readonly word?: string | undefined
+  /** Returns a placeholder that depends on the cells of the row, or undefined for the usual one. */
+  readonly getRowPlaceholder?: ((cells: readonly string[]) => string | undefined) | undefined
+  /** Shown in front of a text input, such as the `=` between key and value. */
+  readonly prefixSymbol?: string | undefined
+  /** Shown in front of a text input, such as "as". On phones, it starts a new line. */
+  readonly prefixWord?: string | undefined
   readonly isWide?: true | undefined
+  /** A column with options has a select instead of a text input. */
   readonly options?: readonly { readonly value: string; readonly label: string }[] | undefined
 }
 
 interface RowsInputProps {
-  /** What a row is called: `label`. */
-  readonly item: string
+  /** The noun for one row, such as "label" in "Add label". */
+  readonly rowNoun: string
   readonly columns: readonly InputColumn[]
   readonly rows: readonly InputRow[]
   /** Rows keep any other properties that they have. */
   readonly onChange: (rows: readonly InputRow[]) => void
-  /** All rows are the default. */
+  /** Whether the rows show the default value of the whole map or list. */
   readonly isDefault: boolean
-  readonly invalid: { readonly row: number; readonly column: number } | null
+  readonly invalidCell: { readonly row: number; readonly column: number } | null
   readonly labelledBy: string
   readonly describedBy: string
   readonly onFocus: () => void
-  /** Called when an input loses the focus. `isLeft` is true if the focus has left all rows. */
-  readonly onBlur: (isLeft: boolean) => void
+  /** Called whenever an input loses the focus, even to another input of the rows. */
+  readonly onBlur: (hasLeftRows: boolean) => void
+}
+
+interface RowCellsProps extends Pick<RowsInputProps, 'rowNoun' | 'columns' | 'isDefault' | 'invalidCell'> {
+  readonly row: InputRow
+  readonly rowIndex: number
+  readonly actions: ReturnType<typeof useRowActions>['actions']
 }
 
 /** With a longer key, the rows get another layout. */
 const maxShortKeyLength = 28
 
+/** Matches a line break with the white space around it, including empty lines. */
+const lineBreakPattern = /\s*\n\s*/
+
 /**
- * The entries of a map or list. Enter adds a row below, Backspace removes an empty one, and pasted lines
- * become rows.
+ * Edits the entries of a map or list. Enter adds a row below, Backspace removes an empty one, and pasted
+ * lines become rows.
  */
 export function RowsInput(props: RowsInputProps): React.JSX.Element {
-  const { item, columns, rows, onChange, isDefault, invalid, labelledBy, describedBy, onFocus, onBlur } =
-    props
-  const frame = useRef<HTMLFieldSetElement>(null)
-  const changeAndFocus = (newRows: readonly InputRow[], index: number): void => {
-    flushSync(() => onChange(newRows))
-    const row = frame.current?.querySelectorAll('li')[Math.max(0, index)]
-    ;(row ?? frame.current)?.querySelector<HTMLElement>('input, button')?.focus()
-  }
-  const firstTextColumn = columns.findIndex(({ options }) => !options)
-  const createRow = (text: string): InputRow => ({
-    cells: columns.map((_, index) => (index === firstTextColumn ? text : '')),
-  })
-  const add = (index: number): void => changeAndFocus(rows.toSpliced(index, 0, createRow('')), index)
-  const remove = (index: number): void => changeAndFocus(rows.toSpliced(index, 1), index - 1)
-
-  const renderCells = (row: InputRow, rowIndex: number) => {
-    const isEmpty = row.cells.every((cell) => cell === '')
-    const onKeyDown = (event: React.KeyboardEvent): void => {
-      const isEnter = event.key === 'Enter' && !event.nativeEvent.isComposing
-      // A held key would go on to delete the row above.
-      const removesRow = event.key === 'Backspace' && isEmpty && !event.repeat
-      if (!isEnter && !removesRow) return
-      event.preventDefault()
-      if (isEnter) add(rowIndex + 1)
-      else remove(rowIndex)
-    }
-    const onPaste = (event: React.ClipboardEvent): void => {
-      const lines = event.clipboardData
-        .getData('text')
-        .trim()
-        .split(/\s*\n\s*/)
-      if (lines.length < 2) return
-      event.preventDefault()
-      const insertIndex = isEmpty ? rowIndex : rowIndex + 1
-      changeAndFocus(
-        rows.toSpliced(insertIndex, isEmpty ? 1 : 0, ...lines.map(createRow)),
-        insertIndex + lines.length - 1,
-      )
-    }
-    return columns.map(({ title, placeholder, hint, sign, word, isWide, options }, index) => {
-      const isFixed = index === 0 && row.fallback !== undefined
-      const input = {
-        value: row.cells[index] ?? '',
-        invalid: invalid?.row === rowIndex && invalid.column === index,
-        'aria-label':
-          columns.length > 1 ? messages.cellOf(title, item, rowIndex + 1) : `${item} ${rowIndex + 1}`,
-        onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
-          onChange(rows.with(rowIndex, { ...row, cells: row.cells.with(index, target.value) })),
-      }
-      if (options) return <SelectInput key={title} {...input} options={options} />
-      return (
-        <Fragment key={title}>
-          {sign && <span aria-hidden="true">{sign}</span>}
-          {word && (
-            <span aria-hidden="true" className={styles['word']}>
-              {word}
-            </span>
-          )}
-          <TextInput
-            {...input}
-            mono
-            readOnly={isFixed}
-            placeholder={row.fallback ?? hint?.(row.cells) ?? placeholder}
-            className={classNames((isDefault || isFixed) && styles['default'], isWide && styles['wide'])}
-            onKeyDown={onKeyDown}
-            onPaste={onPaste}
-          />
-        </Fragment>
-      )
-    })
-  }
+  const { rowNoun, columns, rows, isDefault, invalidCell, labelledBy, describedBy, onFocus, onBlur } = props
+  const { fieldsetRef, actions } = useRowActions(props)
+  const hasLongKey = rows.some(({ cells: [key = ''] }) => key.length > maxShortKeyLength)
 
   return (
     // The events come from the inputs inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <fieldset
-      ref={frame}
+      ref={fieldsetRef}
       aria-labelledby={labelledBy}
       aria-describedby={describedBy}
       className={styles['rows']}
@@ -138,28 +80,143 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
       onBlur={({ currentTarget, relatedTarget }) => onBlur(!currentTarget.contains(relatedTarget))}
     >
       {rows.length > 0 && (
-        <ul
-          className={classNames(
-            rows.some(({ cells }) => (cells[0] ?? '').length > maxShortKeyLength) && styles['longKeys'],
-          )}
-        >
+        <ul className={classNames(hasLongKey && styles['longKeys'])}>
           {rows.map((row, rowIndex) => (
             // Rows have no other identity than their position, because their keys change while typing.
             // eslint-disable-next-line react/no-array-index-key
             <li key={rowIndex}>
-              {renderCells(row, rowIndex)}
+              <RowCells
+                row={row}
+                rowIndex={rowIndex}
+                rowNoun={rowNoun}
+                columns={columns}
+                isDefault={isDefault}
+                invalidCell={invalidCell}
+                actions={actions}
+              />
               <IconButton
                 icon="close"
-                label={messages.remove(item, rowIndex + 1)}
-                onClick={() => remove(rowIndex)}
+                label={messages.remove(rowNoun, rowIndex + 1)}
+                onClick={() => actions.removeRow(rowIndex)}
               />
             </li>
           ))}
         </ul>
       )}
-      <Button variant="link" icon="plus" className={styles['add'] ?? ''} onClick={() => add(rows.length)}>
-        {messages.add(item)}
+      <Button
+        variant="link"
+        icon="plus"
+        className={styles['add'] ?? ''}
+        onClick={() => actions.addRow(rows.length)}
+      >
+        {messages.add(rowNoun)}
       </Button>
     </fieldset>
   )
+}
+
+/** Returns the functions that change the rows. Adding or removing one moves the focus within the fieldset. */
+function useRowActions({ columns, rows, onChange }: RowsInputProps) {
+  const fieldsetRef = useRef<HTMLFieldSetElement>(null)
+  const changeAndFocus = (newRows: readonly InputRow[], focusedRowIndex: number): void => {
+    // A new row must be rendered before it can get the focus.
+    flushSync(() => onChange(newRows))
+    const rowElement = fieldsetRef.current?.querySelectorAll('li')[Math.max(0, focusedRowIndex)]
+    const container = rowElement ?? fieldsetRef.current
+    container?.querySelector<HTMLElement>('input, button')?.focus()
+  }
+  const actions = {
+    replaceRow: (rowIndex: number, row: InputRow): void => onChange(rows.with(rowIndex, row)),
+    addRow: (rowIndex: number): void =>
+      changeAndFocus(rows.toSpliced(rowIndex, 0, createRow(columns, '')), rowIndex),
+    removeRow: (rowIndex: number): void => changeAndFocus(rows.toSpliced(rowIndex, 1), rowIndex - 1),
+    /** Adds one row for each line, below `row` or, if that is empty, in its place. */
+    pasteLines: (row: InputRow, rowIndex: number, lines: readonly string[]): void => {
+      const pastedRows = lines.map((line) => createRow(columns, line))
+      const rowsAbove = rows.slice(0, isRowEmpty(row) ? rowIndex : rowIndex + 1)
+      const rowsBelow = rows.slice(rowIndex + 1)
+      const lastPastedIndex = rowsAbove.length + pastedRows.length - 1
+      changeAndFocus([...rowsAbove, ...pastedRows, ...rowsBelow], lastPastedIndex)
+    },
+  }
+  return { fieldsetRef, actions }
+}
+
+/** The inputs of one row, one for each column. */
+function RowCells(props: RowCellsProps): React.ReactNode {
+  const { row, rowIndex, rowNoun, columns, isDefault, invalidCell, actions } = props
+  const rowNumber = rowIndex + 1
+  return columns.map((column, columnIndex) => {
+    const { title, options } = column
+    const inputProps = {
+      value: row.cells[columnIndex] ?? '',
+      invalid: invalidCell?.row === rowIndex && invalidCell.column === columnIndex,
+      'aria-label':
+        columns.length > 1 ? messages.cellOf(rowNoun, rowNumber, title) : `${rowNoun} ${rowNumber}`,
+      onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
+        actions.replaceRow(rowIndex, { ...row, cells: row.cells.with(columnIndex, target.value) }),
+    }
+    if (options) return <SelectInput key={title} {...inputProps} options={options} />
+
+    const isDefaultKey = columnIndex === 0 && row.defaultText !== undefined
+    return (
+      <Fragment key={title}>
+        <ColumnPrefix column={column} />
+        <TextInput
+          {...inputProps}
+          mono
+          readOnly={isDefaultKey}
+          placeholder={row.defaultText ?? column.getRowPlaceholder?.(row.cells) ?? column.placeholder}
+          className={classNames(
+            (isDefault || isDefaultKey) && styles['default'],
+            column.isWide && styles['wide'],
+          )}
+          onKeyDown={(event) => handleKeyDown(event, props)}
+          onPaste={(event) => handlePaste(event, props)}
+        />
+      </Fragment>
+    )
+  })
+}
+
+function ColumnPrefix({ column }: { readonly column: InputColumn }): React.JSX.Element {
+  const { prefixSymbol, prefixWord } = column
+  return (
+    <>
+      {prefixSymbol && <span aria-hidden="true">{prefixSymbol}</span>}
+      {prefixWord && (
+        <span aria-hidden="true" className={styles['word']}>
+          {prefixWord}
+        </span>
+      )}
+    </>
+  )
+}
+
+function handleKeyDown(event: React.KeyboardEvent, { row, rowIndex, actions }: RowCellsProps): void {
+  const shouldAddRow = event.key === 'Enter' && !event.nativeEvent.isComposing
+  // A held key would go on to delete the row above.
+  const shouldRemoveRow = event.key === 'Backspace' && isRowEmpty(row) && !event.repeat
+  if (!shouldAddRow && !shouldRemoveRow) return
+  event.preventDefault()
+  if (shouldAddRow) actions.addRow(rowIndex + 1)
+  else actions.removeRow(rowIndex)
+}
+
+/** Turns several pasted lines into rows. A single line is left to the browser. */
+function handlePaste(event: React.ClipboardEvent, { row, rowIndex, actions }: RowCellsProps): void {
+  const lines = event.clipboardData.getData('text').trim().split(lineBreakPattern)
+  if (lines.length < 2) return
+  event.preventDefault()
+  actions.pasteLines(row, rowIndex, lines)
+}
+
+/** Creates a row that is empty except for `text` in its first text input. */
+function createRow(columns: readonly InputColumn[], text: string): InputRow {
+  const firstTextIndex = columns.findIndex(({ options }) => !options)
+  return { cells: columns.map((_, index) => (index === firstTextIndex ? text : '')) }
+}
+
+function isRowEmpty({ cells }: InputRow): boolean {
+  return cells.every((cell) => cell === '')
 }

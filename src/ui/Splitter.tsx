@@ -21,27 +21,22 @@ const percentByKey: Readonly<Record<string, number>> = {
 /** A divider between two columns that can be dragged or moved with the arrow keys, Home and End. */
 export function Splitter({ label, value, min, max, onChange }: SplitterProps): React.JSX.Element {
   const isDragging = useRef(false)
-  const change = (newValue: number): void => onChange(Math.min(max, Math.max(min, newValue)))
+  const changeWidth = (percent: number): void => onChange(Math.min(max, Math.max(min, percent)))
   const onKeyDown = (event: React.KeyboardEvent<HTMLDivElement>): void => {
-    const sign =
-      getComputedStyle(event.currentTarget).direction === 'rtl' && event.key.startsWith('Arrow') ? -1 : 1
-    const step = Object.hasOwn(percentByKey, event.key) ? (percentByKey[event.key] ?? 0) * sign : 0
-    let newValue
-    if (event.key === 'Home') newValue = min
-    else if (event.key === 'End') newValue = max
-    else if (step === 0) return
-    else newValue = value + step
+    const newPercent = computeWidthAfterKey(event, { value, min, max })
+    if (newPercent === null) return
     event.preventDefault()
-    change(newValue)
+    changeWidth(newPercent)
   }
   const onPointerMove = (event: React.PointerEvent<HTMLDivElement>): void => {
-    const frame = event.currentTarget.offsetParent?.getBoundingClientRect()
-    if (!isDragging.current || !frame || frame.width === 0) return
-    const isRightToLeft = getComputedStyle(event.currentTarget).direction === 'rtl'
-    const pixels = isRightToLeft ? event.clientX - frame.left : frame.right - event.clientX
-    change((pixels / frame.width) * 100)
+    const parentRect = event.currentTarget.offsetParent?.getBoundingClientRect()
+    if (!isDragging.current || !parentRect || parentRect.width === 0) return
+    const widthPixels = isRightToLeft(event.currentTarget)
+      ? event.clientX - parentRect.left
+      : parentRect.right - event.clientX
+    changeWidth((widthPixels / parentRect.width) * 100)
   }
-  const release = (): void => {
+  const stopDragging = (): void => {
     isDragging.current = false
   }
   return (
@@ -63,8 +58,26 @@ export function Splitter({ label, value, min, max, onChange }: SplitterProps): R
         event.currentTarget.setPointerCapture(event.pointerId)
       }}
       onPointerMove={onPointerMove}
-      onPointerUp={release}
-      onPointerCancel={release}
+      onPointerUp={stopDragging}
+      onPointerCancel={stopDragging}
     />
   )
+}
+
+/** Returns the width in percent that a key asks for, or null if the key does not move the splitter. */
+function computeWidthAfterKey(
+  { key, currentTarget }: React.KeyboardEvent<HTMLDivElement>,
+  { value, min, max }: Pick<SplitterProps, 'value' | 'min' | 'max'>,
+): number | null {
+  if (key === 'Home') return min
+  if (key === 'End') return max
+  const stepPercent = Object.hasOwn(percentByKey, key) ? percentByKey[key] : undefined
+  if (stepPercent === undefined) return null
+  // In a right-to-left language, the pane is on the other side, so the arrow keys have the opposite effect.
+  const isMirrored = key.startsWith('Arrow') && isRightToLeft(currentTarget)
+  return isMirrored ? value - stepPercent : value + stepPercent
+}
+
+function isRightToLeft(element: Element): boolean {
+  return getComputedStyle(element).direction === 'rtl'
 }

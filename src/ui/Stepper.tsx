@@ -5,11 +5,11 @@ import styles from './Stepper.module.css'
 
 interface StepperProps {
   readonly id?: string
-  /** Accessible name: `etcd members`. */
+  /** The accessible name, such as "etcd members". */
   readonly label: string
   /** The typed text, which may not be a number; empty if the default applies. */
   readonly value: string
-  /** The default, which is shown as a placeholder. */
+  /** Shown as the placeholder. */
   readonly fallback: string
   readonly onChange: (text: string) => void
   /** The minimum for the buttons and arrow keys. */
@@ -22,23 +22,34 @@ interface StepperProps {
 
 /** An input for a small number, with a minus and a plus button. Any other number can be typed. */
 export function Stepper(props: StepperProps): React.JSX.Element {
-  const { id, label, value, fallback, onChange, least = 0, invalid, describedBy, onFocus, onBlur } = props
-  const shownText = value.trim() || fallback
+  const {
+    id,
+    label,
+    value,
+    fallback: defaultText,
+    onChange,
+    least: min = 0,
+    invalid,
+    describedBy,
+    onFocus,
+    onBlur,
+  } = props
+  const shownText = value.trim() || defaultText
   const count = /^\d+$/.test(shownText) ? Number(shownText) : null
-  const decremented = count !== null && count > least ? count - 1 : null
-  const incremented = count === null ? null : count + 1
+  const lowerCount = count !== null && count > min ? count - 1 : null
+  const higherCount = count === null ? null : count + 1
   const changeCount = (newCount: number | null): void => {
     if (newCount !== null) onChange(String(newCount))
   }
-  // Safari does not focus buttons on click.
-  const press = (newCount: number | null): void => {
+  // Safari does not focus a button when it is clicked, so `onFocus` is called by hand.
+  const onButtonClick = (newCount: number | null): void => {
     onFocus?.()
     changeCount(newCount)
   }
   const onKeyDown = (event: React.KeyboardEvent): void => {
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
     event.preventDefault()
-    changeCount(event.key === 'ArrowUp' ? incremented : decremented)
+    changeCount(event.key === 'ArrowUp' ? higherCount : lowerCount)
   }
   return (
     <span className={classNames(styles['stepper'], invalid && styles['invalid'])}>
@@ -47,8 +58,8 @@ export function Stepper(props: StepperProps): React.JSX.Element {
         // The arrow keys do the same in the input.
         tabIndex={-1}
         aria-label={messages.less(label)}
-        disabled={decremented === null}
-        onClick={() => press(decremented)}
+        disabled={lowerCount === null}
+        onClick={() => onButtonClick(lowerCount)}
       >
         <Icon name="minus" size={12} />
       </button>
@@ -62,7 +73,7 @@ export function Stepper(props: StepperProps): React.JSX.Element {
         aria-invalid={invalid || undefined}
         aria-describedby={describedBy}
         value={value}
-        placeholder={fallback}
+        placeholder={defaultText}
         onChange={(event) => onChange(event.target.value)}
         onKeyDown={onKeyDown}
         onFocus={onFocus}
@@ -72,8 +83,8 @@ export function Stepper(props: StepperProps): React.JSX.Element {
         type="button"
         tabIndex={-1}
         aria-label={messages.moreOf(label)}
-        disabled={incremented === null}
-        onClick={() => press(incremented)}
+        disabled={higherCount === null}
+        onClick={() => onButtonClick(higherCount)}
       >
         <Icon name="plus" size={12} />
       </button>

@@ -20,18 +20,18 @@ interface SuggestInputProps extends Omit<TextInputProps, 'value' | 'onChange' | 
 }
 
 /** A text input with suggestions that accepts any value. */
-export function SuggestInput({ suggestions, ...input }: SuggestInputProps): React.JSX.Element {
+export function SuggestInput({ suggestions, ...inputProps }: SuggestInputProps): React.JSX.Element {
   // Only typing filters the list. A click shows all of it.
   const [typedText, setTypedText] = useState('')
-  const filter = typedText === input.value ? typedText.toLowerCase() : ''
-  const matches = suggestions.filter(
-    ({ value }, index) =>
-      value.toLowerCase().includes(filter) &&
-      suggestions.findIndex((suggestion) => suggestion.value === value) === index,
+  // The value differs from the typed text if something other than typing has set it.
+  const isValueTyped = typedText === inputProps.value
+  const searchText = isValueTyped ? typedText.toLowerCase() : ''
+  const matches = dropDuplicateValues(suggestions).filter(({ value }) =>
+    value.toLowerCase().includes(searchText),
   )
   const options = matches.map(({ value, note, isDiscouraged }) => ({
     id: value,
-    isSelected: value === input.value,
+    isSelected: value === inputProps.value,
     content: (
       <>
         <span className={styles['value']}>{value}</span>{' '}
@@ -43,18 +43,25 @@ export function SuggestInput({ suggestions, ...input }: SuggestInputProps): Reac
   }))
   return (
     <Combobox
-      {...input}
+      {...inputProps}
       options={options}
       listLabel={messages.suggestions()}
       onChange={(text) => {
         setTypedText(text)
-        input.onChange(text)
+        inputProps.onChange(text)
       }}
       onClick={() => setTypedText('')}
       onSelect={(value) => {
         setTypedText('')
-        input.onChange(value)
+        inputProps.onChange(value)
       }}
     />
+  )
+}
+
+/** Keeps the first suggestion for each value. */
+function dropDuplicateValues(suggestions: readonly SuggestedValue[]): readonly SuggestedValue[] {
+  return suggestions.filter(
+    ({ value }, index) => suggestions.findIndex((other) => other.value === value) === index,
   )
 }

@@ -3,22 +3,29 @@ import styles from './Tabs.module.css'
 
 // A list of tabs and the panel of the selected tab, with the roles and keys that ARIA specifies.
 
+const buildTabElementId = (idPrefix: string, tabId: string): string => `${idPrefix}-${tabId}-tab`
+const buildPanelElementId = (idPrefix: string, tabId: string): string => `${idPrefix}-${tabId}-panel`
+
 interface TabPanelProps {
-  /** The `name` of the `Tabs`. */
+  /** Must be the same as that of the `Tabs`. */
   readonly name: string
-  /** The id of the tab. */
   readonly id: string
   readonly className?: string | undefined
   readonly children: React.ReactNode
 }
 
 /** Content of the selected tab. */
-export function TabPanel({ name, id, className, children }: TabPanelProps): React.JSX.Element {
+export function TabPanel({
+  name: idPrefix,
+  id: tabId,
+  className,
+  children,
+}: TabPanelProps): React.JSX.Element {
   return (
     <div
       role="tabpanel"
-      id={`${name}-${id}-panel`}
-      aria-labelledby={`${name}-${id}-tab`}
+      id={buildPanelElementId(idPrefix, tabId)}
+      aria-labelledby={buildTabElementId(idPrefix, tabId)}
       className={classNames(styles['panel'], className)}
     >
       {children}
@@ -31,12 +38,12 @@ interface Tab {
   readonly title: string
   /** The title may be of any length, so it is shortened if the tabs do not fit. */
   readonly mayShorten?: boolean
-  /** Null reserves space until the number is known. */
+  /** A number that is shown after the title. Null reserves space until the number is known. */
   readonly count?: number | null
 }
 
 interface TabsProps {
-  /** Part of the ids of tabs and panels, unique on the page. */
+  /** The start of the element IDs of the tabs and panels. It must be unique on the page. */
   readonly name: string
   readonly label: string
   readonly tabs: readonly Tab[]
@@ -45,30 +52,36 @@ interface TabsProps {
 }
 
 /** Tabs that can be switched with the arrow keys, Home and End. Use `TabPanel` for the content. */
-export function Tabs({ name, label, tabs, selected, onSelect }: TabsProps): React.JSX.Element {
+export function Tabs({
+  name: idPrefix,
+  label,
+  tabs,
+  selected: selectedId,
+  onSelect,
+}: TabsProps): React.JSX.Element {
   const onKeyDown = (event: React.KeyboardEvent<HTMLButtonElement>): void => {
-    const currentIndex = tabs.findIndex((tab) => tab.id === selected)
+    const currentIndex = tabs.findIndex((tab) => tab.id === selectedId)
     const isRightToLeft = getComputedStyle(event.currentTarget).direction === 'rtl'
     const targetIndex = findTargetIndex(event.key, currentIndex, tabs.length, isRightToLeft)
     const targetTab = targetIndex === null ? undefined : tabs[targetIndex]
     if (!targetTab) return
     event.preventDefault()
     onSelect(targetTab.id)
-    document.getElementById(`${name}-${targetTab.id}-tab`)?.focus()
+    document.getElementById(buildTabElementId(idPrefix, targetTab.id))?.focus()
   }
   return (
     <div role="tablist" aria-label={label} className={styles['tabs']}>
-      {tabs.map(({ id, title, count, mayShorten }) => (
+      {tabs.map(({ id, title, count, mayShorten: canShorten }) => (
         <button
           key={id}
           type="button"
           role="tab"
-          id={`${name}-${id}-tab`}
-          aria-selected={id === selected}
-          aria-controls={`${name}-${id}-panel`}
-          tabIndex={id === selected ? 0 : -1}
-          title={mayShorten ? title : undefined}
-          className={classNames(styles['tab'], mayShorten && styles['shortened'])}
+          id={buildTabElementId(idPrefix, id)}
+          aria-selected={id === selectedId}
+          aria-controls={buildPanelElementId(idPrefix, id)}
+          tabIndex={id === selectedId ? 0 : -1}
+          title={canShorten ? title : undefined}
+          className={classNames(styles['tab'], canShorten && styles['shortened'])}
           onClick={() => onSelect(id)}
           onKeyDown={onKeyDown}
         >
@@ -80,16 +93,17 @@ export function Tabs({ name, label, tabs, selected, onSelect }: TabsProps): Reac
   )
 }
 
+/** Returns the index of the tab that a key leads to, or null for other keys. The arrow keys wrap around. */
 function findTargetIndex(
   key: string,
   currentIndex: number,
-  count: number,
+  tabCount: number,
   isRightToLeft: boolean,
 ): number | null {
   if (key === 'Home') return 0
-  if (key === 'End') return count - 1
+  if (key === 'End') return tabCount - 1
   if (key !== 'ArrowLeft' && key !== 'ArrowRight') return null
   const forwardKey = isRightToLeft ? 'ArrowLeft' : 'ArrowRight'
   const step = key === forwardKey ? 1 : -1
-  return (currentIndex + step + count) % count
+  return (currentIndex + step + tabCount) % tabCount
 }

@@ -26,5 +26,5 @@ test.each([
   ['team/platform handbook', undefined],
   ['http://example.com/a', undefined],
 ])('the source %s links to %s', (source, address) => {
-  expect(/href="(.*?)"/.exec(renderToStaticMarkup(<FactSources docs={[source]} />))?.[1]).toBe(address)
+  expect(/href="(.*?)"/.exec(renderToStaticMarkup(<FactSources sources={[source]} />))?.[1]).toBe(address)
 })

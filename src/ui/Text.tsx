@@ -3,6 +3,7 @@ import type { Severity } from '../core/index.ts'
 import { classNames } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
 import { findingCountText, messages } from './messages.ts'
+import { resolveSourceUrl } from './source-url.ts'
 import tagStyles from './Tag.module.css'
 import styles from './Text.module.css'
 import visuallyHiddenStyles from './VisuallyHidden.module.css'
@@ -21,50 +22,51 @@ export function VisuallyHidden({ as: Element = 'span', children }: VisuallyHidde
 }
 
 export interface WordsProps {
-  /** A message with marked words: `Press <key>F8</key> to go on`. Marks cannot be nested. */
+  /** A message with tags, such as `Press <key>F8</key> to go on`. Tags cannot be nested. */
   readonly text: string
-  /** Renders the words inside each mark. */
-  readonly marks: Readonly<Record<string, (words: string) => React.ReactNode>>
+  /** The functions that render the content of each tag. The content of other tags stays plain text. */
+  readonly marks: Readonly<Record<string, (content: string) => React.ReactNode>>
 }
 
-const markPattern = /<(\w+)>(.*?)<\/\1>/g
+/** Matches an element such as `<key>F8</key>`. */
+const elementPattern = /<(?<tag>\w+)>(?<content>.*?)<\/\k<tag>>/g
 
 /**
  * Renders a message that contains elements, so that translations can place them freely. Never use it for text
  * from users.
  */
-export function RichText({ text, marks }: WordsProps): React.JSX.Element {
+export function RichText({ text, marks: renderersByTag }: WordsProps): React.JSX.Element {
   const parts: React.ReactNode[] = []
-  let end = 0
-  for (const { 0: match, 1: mark = '', 2: words = '', index } of text.matchAll(markPattern)) {
-    parts.push(text.slice(end, index), marks[mark]?.(words) ?? words)
-    end = index + match.length
+  let plainTextStart = 0
+  for (const match of text.matchAll(elementPattern)) {
+    const { tag = '', content = '' } = match.groups ?? {}
+    parts.push(text.slice(plainTextStart, match.index), renderersByTag[tag]?.(content) ?? content)
+    plainTextStart = match.index + match[0].length
   }
-  parts.push(text.slice(end))
-  // The order changes only together with the text.
-  // oxlint-disable-next-line react/no-array-index-key
+  parts.push(text.slice(plainTextStart))
   return (
     <>
       {parts.map((part, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the order changes only together with the text
         <Fragment key={index}>{part}</Fragment>
       ))}
     </>
   )
 }
 
-interface CountProps {
+interface FindingCountBadgeProps {
   readonly severity: Severity
   readonly count: number
 }
 
-const countMarks = { hidden: (words: string) => <VisuallyHidden>{words}</VisuallyHidden> }
+const countRenderers = { hidden: (content: string) => <VisuallyHidden>{content}</VisuallyHidden> }
 
 /** Number of findings of a severity. Renders nothing for zero. */
-export function Count({ severity, count }: CountProps): React.JSX.Element | null {
+export function Count({ severity, count }: FindingCountBadgeProps): React.JSX.Element | null {
   if (count === 0) return null
   return (
     <span className={classNames(styles['count'], styles[severity])}>
-      <RichText text={findingCountText[severity](count)} marks={countMarks} />
+      <RichText text={findingCountText[severity](count)} marks={countRenderers} />
     </span>
   )
 }
@@ -91,9 +93,12 @@ export function Kbd({ children }: { readonly children: React.ReactNode }): React
   return <kbd className={styles['key']}>{children}</kbd>
 }
 
+/** Matches the position after each dot in `sync.toHost.pods`, but not after a dot that ends a sentence. */
+const afterInnerDotPattern = /(?<=\.)(?=\S)/
+
 /** Lets the paths in a text wrap after their dots. */
 export const Breakable = ({ text }: { readonly text: string }): React.ReactNode =>
-  text.split(/(?<=\.)(?=\S)/).map((part, index) => (
+  text.split(afterInnerDotPattern).map((part, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
     <Fragment key={index}>
       {index > 0 && <wbr />}
@@ -114,11 +119,11 @@ export function PathCode({ path }: { readonly path: string }): React.JSX.Element
 }
 
 /** Sources of a fact, as links wherever they have an address. */
-export function FactSources({ docs }: { readonly docs: readonly string[] }): React.JSX.Element | null {
-  if (docs.length === 0) return null
+export function FactSources({ sources }: { readonly sources: readonly string[] }): React.JSX.Element | null {
+  if (sources.length === 0) return null
   return (
     <ul className={styles['sources']} aria-label={messages.sources()}>
-      {docs.map((source) => {
+      {sources.map((source) => {
         const url = resolveSourceUrl(source)
         return (
           <li key={source}>
@@ -137,31 +142,6 @@ export function FactSources({ docs }: { readonly docs: readonly string[] }): Rea
 }
 
 /**
- * Converts a citation to a URL. It understands URLs, `owner/repository issue 1` and
- * `owner/repository path@tag`, and returns null for other text.
- */
-function resolveSourceUrl(source: string): string | null {
-  if (/^https:\/\/\S+$/.test(source)) return source
-  const [, repository, rest = ''] = /^(\w[\w-]*\/\w[\w.-]*) (.+)$/.exec(source) ?? []
-  if (repository === undefined) return null
-  const [, kind, number] = /^(issues?|PR|pull request) (\d+)/.exec(rest) ?? []
-  if (kind !== undefined)
-    return `https://github.com/${repository}/${kind.startsWith('issue') ? 'issues' : 'pull'}/${number}`
-  // A path may be followed by `@tag` or ` (branch name)`.
-  const [, path, tag, branch] =
-    /^([\w.-]*[./][\w./-]+)(?:@([\w.-]+))?(?: \(branch ([\w.-]+)\))?/.exec(rest) ?? []
-  if (path === undefined) return null
-  const folder = repository === 'loft-sh/vcluster-docs' ? getDocsFolder(path) : ''
-  return `https://github.com/${repository}/blob/${tag ?? branch ?? 'HEAD'}/${folder}${path}`
-}
-
-/** Pages of the vCluster documentation are cited without the folder that they are in. */
-function getDocsFolder(path: string): string {
-  if (/^(?:docs|static)\//.test(path)) return ''
-  return path.startsWith('version-') ? 'vcluster_versioned_docs/' : 'vcluster/'
-}
-
-/**
  * Announces changes politely to screen readers. It must be on the page before its text changes, so keep it
  * mounted while empty.
  */
@@ -174,13 +154,14 @@ export function StatusRegion({ text }: { readonly text: string }): React.JSX.Ele
 }
 
 interface TagProps {
+  /** The CSS class that colours the tag. `pro` is the colour for features of vCluster Platform. */
   readonly tone: 'pro' | 'deprecated' | 'error'
   /** Tooltip. Important information must also be in the text. */
   readonly title?: string
   readonly children: React.ReactNode
 }
 
-/** A tag after a title: Platform, deprecated, rejected. */
+/** A small coloured label after a title, with a text such as "Platform" or "deprecated". */
 export function Tag({ tone, title, children }: TagProps): React.JSX.Element {
   return (
     <span className={classNames(tagStyles['tag'], tagStyles[tone])} title={title}>

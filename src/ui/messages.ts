@@ -10,11 +10,13 @@ export const messages = {
   suggestions: () => t`Suggestions`,
   closeDialog: () => t`Close`,
   why: () => t`Why`,
-  add: (item: string) => t`Add ${item}`,
-  remove: (item: string, number: number) => t`Remove ${item} ${number}`,
-  cellOf: (column: string, item: string, number: number) => t`${item} ${number}: ${column}`,
-  less: (name: string) => t`Fewer ${name}`,
-  moreOf: (name: string) => t`More ${name}`,
+  add: (rowNoun: string) => t`Add ${rowNoun}`,
+  remove: (rowNoun: string, rowNumber: number) => t`Remove ${rowNoun} ${rowNumber}`,
+  /** The accessible name of an input in a table, such as "label 2: key". */
+  cellOf: (rowNoun: string, rowNumber: number, columnTitle: string) =>
+    t`${rowNoun} ${rowNumber}: ${columnTitle}`,
+  less: (pluralNoun: string) => t`Fewer ${pluralNoun}`,
+  moreOf: (pluralNoun: string) => t`More ${pluralNoun}`,
 }
 
 export const severityNames: Readonly<Record<Severity, () => string>> = {
@@ -30,16 +32,18 @@ export const findingCountText: Readonly<Record<Severity, (count: number) => stri
   info: (count) => t`${count}<hidden> note${pluralSuffix(count)}</hidden>`,
 }
 
+/** The visible text of a Copy button before a click, after a success and after a failure. */
 export const copyText = {
   idle: () => t`Copy`,
   copied: () => t`Copied`,
   failed: () => t`Copy failed`,
 }
 
-/** The same texts with the name of the content, for screen readers. */
+/** The texts of a Copy button for screen readers, which also say what is copied. */
 export const copyNames = {
-  idle: (name: string) => t`Copy ${name}`,
-  copied: (name: string) => t`Copied ${name}`,
-  failed: (name: string) => t`Failed to copy ${name}`,
+  idle: (contentName: string) => t`Copy ${contentName}`,
+  copied: (contentName: string) => t`Copied ${contentName}`,
+  failed: (contentName: string) => t`Failed to copy ${contentName}`,
+  /** The `contentName` for a shell command. */
   command: (command: string) => t`command: ${command}`,
 }

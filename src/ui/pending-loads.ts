@@ -13,7 +13,10 @@ export function trackLoad<Result>(load: Promise<Result>): Promise<Result> {
 
 export const isLoading = (): boolean => pendingLoads.size > 0
 
-/** Resolves once nothing is loading. Rejects if a load fails, because the output then lacks an answer. */
+/**
+ * Resolves once nothing is loading. Rejects if a load fails, because the output would then lack the change
+ * that needed the load.
+ */
 export async function waitForPendingLoads(): Promise<void> {
   while (isLoading()) {
     await Promise.all(pendingLoads)
@@ -30,10 +33,18 @@ export function useDeferredOutput<Value>(value: Value): Value {
   const deferredValue = useDeferredValue(value)
   const isBehind = deferredValue !== value
   useLayoutEffect(() => {
-    // The load is a promise that the clean-up of this effect resolves, when `isBehind` changes.
-    let finish: (() => void) | undefined
-    if (isBehind) void trackLoad(new Promise<void>((resolve) => (finish = resolve)))
-    return finish
+    // React calls the returned function when `isBehind` changes, which ends the load.
+    return isBehind ? startManualLoad() : undefined
   }, [isBehind])
   return deferredValue
+}
+
+/** Starts a load that lasts until the returned function is called. */
+function startManualLoad(): () => void {
+  let resolveLoad: (() => void) | undefined
+  const load = new Promise<void>((resolve) => {
+    resolveLoad = resolve
+  })
+  void trackLoad(load)
+  return () => resolveLoad?.()
 }

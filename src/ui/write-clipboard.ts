@@ -1,19 +1,19 @@
 // Writes text to the clipboard, with workarounds for Safari and for pages without HTTPS.
 
 /** Copies with the command of old browsers, the only way on pages that are not served over HTTPS. */
-function copySelection(text: string): void {
-  const field = document.createElement('textarea')
-  field.value = text
-  field.readOnly = true
-  field.style.position = 'fixed'
-  field.style.opacity = '0'
+function copyWithExecCommand(text: string): void {
+  const textArea = document.createElement('textarea')
+  textArea.value = text
+  textArea.readOnly = true
+  textArea.style.position = 'fixed'
+  textArea.style.opacity = '0'
   // Inside an open dialog, only its own elements can be selected.
   const focusedElement = document.activeElement
   const container = focusedElement?.closest('dialog') ?? document.body
-  container.append(field)
-  field.select()
+  container.append(textArea)
+  textArea.select()
   const isCopied = document.execCommand('copy')
-  field.remove()
+  textArea.remove()
   if (focusedElement instanceof HTMLElement) focusedElement.focus({ preventScroll: true })
   if (!isCopied) throw new Error('The browser does not allow copying')
 }
@@ -26,11 +26,11 @@ function copySelection(text: string): void {
 export async function writeClipboard(text: string | Promise<string>): Promise<void> {
   // Missing on pages that are not served over HTTPS.
   const clipboard = navigator.clipboard as Clipboard | undefined
-  if (!clipboard) return copySelection(await text)
+  if (!clipboard) return copyWithExecCommand(await text)
   if (typeof text === 'string') return clipboard.writeText(text)
   if (!('ClipboardItem' in globalThis)) return clipboard.writeText(await text)
   const blob = text.then((resolvedText) => new Blob([resolvedText], { type: 'text/plain' }))
-  // Browsers differ in whether a text that fails makes the write fail.
+  // If `text` rejects, only some browsers reject the write, so the blob is awaited as well.
   await Promise.all([blob, clipboard.write([new ClipboardItem({ 'text/plain': blob })])])
 }
 

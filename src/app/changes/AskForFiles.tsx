@@ -92,7 +92,6 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { overrides } = withOwnSecrets(config, configWithRealSecrets)
   const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
   setUserFiles(files)
-  // A `verbatim` action changes only what the patch says, and adapts no related settings.
-  dispatch({ type: 'verbatim', patch: { overrides, cluster: { previous: releaseFromFiles } } })
+  dispatch({ type: 'edit-without-follow-ups', patch: { overrides, cluster: { previous: releaseFromFiles } } })
   return true
 }

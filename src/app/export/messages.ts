@@ -32,13 +32,13 @@ export const messages = {
   morePlaces: (count: number) => t`and ${count} more`,
   inText: () => t`in a comment, or in text that is not valid yet`,
   choiceTitle: {
-    hidden: () => t`Use placeholders`,
-    apart: () => t`Keep secrets out of Git`,
+    placeholders: () => t`Use placeholders`,
+    separateFiles: () => t`Keep secrets out of Git`,
     included: () => t`Include secrets`,
   },
   choiceDescription: {
-    hidden: () => t`${secretPlaceholder} takes their place. Replace it before you install.`,
-    apart: () => t`They go into the folder ${privateFolder}, which Git ignores.`,
+    placeholders: () => t`${secretPlaceholder} takes their place. Replace it before you install.`,
+    separateFiles: () => t`They go into the folder ${privateFolder}, which Git ignores.`,
     included: () => t`The files contain them in plain text. If you commit them, they are in Git.`,
   },
 }

@@ -186,7 +186,7 @@ function FixSeveralButton(): React.JSX.Element | null {
   const apply = (): void =>
     runKeepingFocus(() => {
       setPreviewOpen(false)
-      dispatch({ type: 'verbatim', patch })
+      dispatch({ type: 'edit-without-follow-ups', patch })
     })
   return (
     <>

@@ -40,10 +40,10 @@ function buildColumns({ columns }: RowShape, example: string | undefined) {
     return {
       title: title(),
       placeholder: shownExample ? messages.example(shownExample) : title(),
-      hint: getRowPlaceholder,
-      sign: separator,
+      getRowPlaceholder,
+      prefixSymbol: separator,
       isWide,
-      word: prefixWord?.(),
+      prefixWord: prefixWord?.(),
       // The first option stands for no value.
       options: options && ['', ...options].map(toOption),
     }
@@ -77,11 +77,11 @@ export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
       wide={content.length > 0}
     >
       <RowsInput
-        item={shape.rowNoun()}
+        rowNoun={shape.rowNoun()}
         columns={buildColumns(shape, entry.example)}
         rows={content}
         isDefault={isSameJson(listCells(content), listCells(codec.write(undefined)))}
-        invalid={error === null ? null : findInvalidCell(shape, content)}
+        invalidCell={error === null ? null : findInvalidCell(shape, content)}
         labelledBy={ids.title}
         describedBy={ids.describedBy({ hasError: error !== null })}
         onChange={change}

@@ -155,9 +155,9 @@ function readItem(shape: RowShape, row: EditableRow): Json {
 /** Helm merges a map with its default, so the value has only what differs, and null for a removed entry. */
 function readMap(shape: RowShape, rows: readonly EditableRow[], chartDefault: JsonObject): JsonObject {
   const keys = new Set(rows.map((row) => readCellText(shape, row, 0)))
-  // A row that comes from the default (`row.fallback`) is written only if the user gave it a value.
+  // A row that comes from the default (`row.defaultText`) is written only if the user gave it a value.
   const isOverride = (row: EditableRow): boolean =>
-    row.fallback === undefined || row.cells[1]?.trim() !== '' || isRowUntouched(row)
+    row.defaultText === undefined || row.cells[1]?.trim() !== '' || isRowUntouched(row)
   return Object.fromEntries([
     ...rows
       .filter(isOverride)
@@ -175,7 +175,9 @@ function buildMapRows(overrides: JsonObject, chartDefault: JsonObject): readonly
   return Object.entries({ ...chartDefault, ...overrides }).flatMap(([key, part]) => {
     if (part === null) return []
     const row = Object.hasOwn(overrides, key) ? buildRow(part, [key, part]) : { cells: [key, ''] }
-    return [Object.hasOwn(chartDefault, key) ? { ...row, fallback: formatInputText(chartDefault[key]) } : row]
+    return [
+      Object.hasOwn(chartDefault, key) ? { ...row, defaultText: formatInputText(chartDefault[key]) } : row,
+    ]
   })
 }
 

@@ -41,7 +41,7 @@ export function openConfiguration(patch: ConfigPatch, ...followUpActions: readon
   setReceivedLink(null)
   setUserFiles([])
   openOutputTab('values')
-  dispatch([{ type: 'verbatim', patch: { notSecret: [], ...patch } }, ...followUpActions], {
+  dispatch([{ type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }, ...followUpActions], {
     onDone: () => navigate('start'),
   })
 }

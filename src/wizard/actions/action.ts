@@ -6,16 +6,16 @@ import type { ConfigPatch, Edit, Config } from '../../core/config.ts'
 export interface AnswerAction {
   readonly type: 'answer'
   /**
-   * The question: its entry in a step's table, or its ID. The first page uses IDs, because questions load
-   * after the first paint.
+   * The question's entry in a wizard step, or its ID. An ID lets the page answer a question whose code is not
+   * loaded yet.
    */
   readonly control: string | QuestionEntry
   readonly answer: string
 }
 
 /**
- * Something that the user does to the config; `perform` applies it. An action may be queued while a chart
- * loads, so the parts that depend on the config are functions, which are called when it runs.
+ * Something that the user does to the config; `performAction` applies it. An action may be queued while a
+ * chart loads, so the parts that depend on the config are functions, which are called when it runs.
  */
 export type Action =
   | AnswerAction
@@ -28,15 +28,15 @@ export type Action =
   /** The user applies the fix of a finding. */
   | { readonly type: 'fix'; readonly patch: ConfigPatch }
   /**
-   * Any other change, such as a fact about the host cluster. Set-ups (features that take several settings)
-   * are updated afterwards.
+   * Any other change, such as a fact about the host cluster. As a follow-up, set-ups (features that take
+   * several settings) are adapted to it.
    */
   | { readonly type: 'edit'; readonly patch: ConfigPatch | ((config: Config) => ConfigPatch) }
-  /**
-   * Applied exactly as given, without updating set-ups. Used for text typed in the editor and for opened
-   * files.
-   */
-  | { readonly type: 'verbatim'; readonly patch: ConfigPatch | ((config: Config) => ConfigPatch) }
+  /** A change that is applied exactly as given, such as text typed in the editor or an opened file. */
+  | {
+      readonly type: 'edit-without-follow-ups'
+      readonly patch: ConfigPatch | ((config: Config) => ConfigPatch)
+    }
 
-export const getQuestionId = (control: AnswerAction['control']): string =>
-  typeof control === 'string' ? control : control.questionId
+export const getQuestionId = (idOrEntry: string | QuestionEntry): string =>
+  typeof idOrEntry === 'string' ? idOrEntry : idOrEntry.questionId

@@ -1,51 +1,72 @@
-// When the user changes the answer to a question, the old answer is saved in `config.aside`, with the values
-// to restore if the user switches back. The latest entry comes first, and its `choice` is the ID of the
-// question. The wizard reads and writes that list only through this module.
 import { apply, isSameJson, type JsonObject } from '../../core/index.ts'
 import type { SavedAnswer, Config } from '../../core/config.ts'
 
-/** Lists the earlier answers to a question, the latest first. */
-export const listEarlierAnswers = ({ aside }: Config, questionId: string): readonly SavedAnswer[] =>
-  aside.filter(({ choice }) => choice === questionId)
+// When the user changes the answer to a question, the old answer is saved in the config, with the values to
+// restore if the user switches back. The wizard reads and writes that list (`config.aside`) only through this
+// module. The newest entry comes first, and the entries of one question are adjacent.
 
-/** Replaces the earlier answers to a question, and marks that question as the one that was answered last. */
-export const withEarlierAnswers = (
+const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string | undefined): boolean =>
+  savedAnswer.choice === questionId
+
+/** Lists the saved answers to a question, the newest first. */
+export function listEarlierAnswers(
+  { aside: savedAnswers }: Config,
+  questionId: string,
+): readonly SavedAnswer[] {
+  return savedAnswers.filter((savedAnswer) => belongsToQuestion(savedAnswer, questionId))
+}
+
+/** Replaces the saved answers to a question, and marks that question as the one that was answered last. */
+export function withEarlierAnswers(
   config: Config,
   questionId: string,
-  answers: readonly SavedAnswer[],
-): Config =>
-  apply(config, { aside: [...answers, ...config.aside.filter(({ choice }) => choice !== questionId)] })
-
-/** Lists the previous answer to each question that was answered after this one, the latest first. */
-export function listAnswersReplacedLater({ aside }: Config, questionId: string): readonly SavedAnswer[] {
-  const questionIndex = aside.findIndex(({ choice }) => choice === questionId)
-  // The entries of one question are adjacent, and the first of them is its previous answer.
-  return aside.filter(({ choice }, index) => {
-    const isFirstOfItsQuestion = choice !== aside[index - 1]?.choice
-    return index < questionIndex && isFirstOfItsQuestion
-  })
+  newAnswers: readonly SavedAnswer[],
+): Config {
+  const otherAnswers = config.aside.filter((savedAnswer) => !belongsToQuestion(savedAnswer, questionId))
+  return apply(config, { aside: [...newAnswers, ...otherAnswers] })
 }
 
 /**
- * Checks whether an earlier answer has anything to restore. `plain` is what the answer writes by itself,
- * `wanted` is what the user had, and `facts` describe the host cluster.
+ * Lists the newest saved answer of each question that was changed after the given one. For example, if the
+ * user changed question A, then B from "off" to "on", then C from "1" to "3", the result for A is C's "1" and
+ * B's "off".
  */
-export const hasSavedValues = ({ plain, wanted, facts }: SavedAnswer): boolean =>
-  facts !== undefined || !isSameJson(plain, wanted)
+export function listAnswersReplacedLater(
+  { aside: savedAnswers }: Config,
+  questionId: string,
+): readonly SavedAnswer[] {
+  const newerAnswers: SavedAnswer[] = []
+  for (const savedAnswer of savedAnswers) {
+    if (belongsToQuestion(savedAnswer, questionId)) return newerAnswers
+    const lastListedQuestionId = newerAnswers.at(-1)?.choice
+    if (!belongsToQuestion(savedAnswer, lastListedQuestionId)) newerAnswers.push(savedAnswer)
+  }
+  // The given question has never been changed.
+  return []
+}
 
 /**
- * Applies `rewrite` to the saved values of all earlier answers, so that they still fit when they are
- * restored. The answers to `exceptQuestionId` are left unchanged.
+ * Checks whether a saved answer has anything to restore: facts about the host cluster, or values of the user
+ * that simply giving the answer again would not write.
  */
-export const rewriteSavedValues = (
+export function hasSavedValues({
+  plain: writtenValues,
+  wanted: userValues,
+  facts: hostFacts,
+}: SavedAnswer): boolean {
+  return hostFacts !== undefined || !isSameJson(writtenValues, userValues)
+}
+
+/** Applies `rewrite` to the values of all saved answers, so that they still fit when they are restored. */
+export function rewriteSavedValues(
   config: Config,
   rewrite: (values: JsonObject) => JsonObject,
-  exceptQuestionId?: string,
-): Config =>
-  apply(config, {
-    aside: config.aside.map((saved) =>
-      saved.choice === exceptQuestionId || !hasSavedValues(saved)
-        ? saved
-        : { ...saved, plain: rewrite(saved.plain), wanted: rewrite(saved.wanted) },
-    ),
+  { exceptQuestionId }: { readonly exceptQuestionId?: string } = {},
+): Config {
+  const rewrittenAnswers = config.aside.map((savedAnswer) => {
+    if (belongsToQuestion(savedAnswer, exceptQuestionId) || !hasSavedValues(savedAnswer)) return savedAnswer
+    const { plain: writtenValues, wanted: userValues } = savedAnswer
+    return { ...savedAnswer, plain: rewrite(writtenValues), wanted: rewrite(userValues) }
   })
+  return apply(config, { aside: rewrittenAnswers })
+}

@@ -148,7 +148,7 @@ function halfType(config: Config, { which, answer }: Move): readonly [Config, st
   const half = line.slice(0, line.length - (answer % 4) - 1)
   const typed = lines.with(which % lines.length, half).join('\n')
   return [
-    acted(config, { type: 'verbatim', patch: buildTypedTextPatch(config, typed, shown) }),
+    acted(config, { type: 'edit-without-follow-ups', patch: buildTypedTextPatch(config, typed, shown) }),
     `half-type ${half.trim()}`,
   ]
 }

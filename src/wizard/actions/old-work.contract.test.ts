@@ -59,7 +59,10 @@ test.each(saved.flatMap(({ id, download }) => (download ? { id, ...download } : 
   'the download $id keeps its values and the facts of its header',
   ({ id, text, header }) => {
     expect(readFileHeader(text)).toEqual(header)
-    const opened = acted(firstVisit(), { type: 'verbatim', patch: (config) => editFile(config, text, '') })
+    const opened = acted(firstVisit(), {
+      type: 'edit-without-follow-ups',
+      patch: (config) => editFile(config, text, ''),
+    })
     expect(opened.overrides).toEqual(draftOf(id).overrides)
     const renamed = viewOf(acted(opened, { type: 'edit', patch: { release: { namespace: 'other' } } }))
     expect(readFileHeader(renamed.valuesYaml)).toEqual({ ...header, namespace: 'other' })

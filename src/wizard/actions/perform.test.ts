@@ -143,7 +143,7 @@ test('set-ups follow an edit and a field, but not typed text', () => {
   const actions: Action[] = [
     { type: 'edit', patch: { edits } },
     { type: 'field', edits: () => [...edits, buildSetOrUnsetEdit(flags, ['--a'])] },
-    { type: 'verbatim', patch: () => ({ edits }) },
+    { type: 'edit-without-follow-ups', patch: () => ({ edits }) },
   ]
   const results = actions.map((action) => acted(before, action))
   expect(results.map(namesEtcd)).toEqual([true, true, false])

@@ -3,124 +3,42 @@ import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
 import { listAnswersReplacedLater, listEarlierAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildFormState, applyEditsToConfig } from './question-input.ts'
-import { changeAnswer } from './choose.ts'
+import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './choose.ts'
 import type { Config } from '../../core/config.ts'
 
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
-// rebase, the later answers are undone, the answer is taken back, and the later answers are given again.
-// `answerQuestion` is the entry point.
-
-/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
-export const buildSettingQuestion = (path: Path): Question => ({
-  id: `setting/${path.join('.')}`,
-  read: ({ view }) => String(getAtPath(view.effective, path) === true),
-  applyAnswer: (input, answer) =>
-    applyEditsToConfig(input, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
-})
+// rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So
+// answering A, answering B and taking back A gives the same result as B alone.
 
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
-type RelatedQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
+type RebasableQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
 
-/** A question (`choice`) together with an answer to it. */
-interface GivenAnswer {
-  readonly choice: RelatedQuestion
+/** One step of a rebase: give this answer to this question. */
+interface AnswerStep {
+  readonly question: RebasableQuestion
   readonly answer: string
 }
 
 /**
- * The questions that depend on other settings, or write settings that others depend on. Only these are
- * rebased.
+ * The questions that depend on other settings, or write settings that others depend on. A question that
+ * passes its answers on to another is represented by that other question.
  */
-const relatedQuestions: readonly RelatedQuestion[] = questions
-  .filter(({ dependsOnPaths, paths }) => dependsOnPaths ?? paths.some(affectsQuestions))
+const rebasableQuestions: readonly RebasableQuestion[] = questions
+  .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
   .map((question) => question.delegation?.targetQuestion ?? question)
 
-const findRelatedQuestion = (id: string): RelatedQuestion | undefined =>
-  id.startsWith('setting/')
-    ? buildSettingQuestion(id.replace('setting/', '').split('.'))
-    : relatedQuestions.find((question) => question.id === id)
-
-function canAnswer(config: Config, { choice, answer }: GivenAnswer, charts: LoadedCharts): boolean {
-  // After a page reload, the charts of earlier answers are not loaded. `catalogOf` then returns the current
-  // chart.
-  const isLoaded = (chart: string): boolean => charts.getCatalog(chart).minor === chart
-  const requiredCharts = choice.listRequiredCharts?.(config, answer) ?? []
-  return requiredCharts.every(isLoaded) && choice.isAsked?.(buildFormState(config, charts)) !== false
-}
-
 /**
- * How many later answers are rebased, so that a long history makes no click slower. Older ones are merged
- * like typed values.
+ * Only this many later answers are rebased, so that a long history makes no click slower. The settings of the
+ * others are treated as if the user had typed them.
  */
 const maxRebasedAnswers = 8
 
-/**
- * If `target` switches a question back to its previous answer, lists the related questions that were answered
- * in between, each with its own previous answer, latest first. Otherwise, the list is empty.
- */
-function listAnswersToRebase(config: Config, target: GivenAnswer): readonly GivenAnswer[] {
-  const { id } = target.choice
-  const [previousAnswer] = listEarlierAnswers(config, id)
-  if (previousAnswer?.answer !== target.answer || !findRelatedQuestion(id)) return []
-  return listAnswersReplacedLater(config, id)
-    .flatMap((saved) => {
-      const choice = findRelatedQuestion(saved.choice)
-      return choice ? { choice, answer: saved.answer } : []
-    })
-    .slice(0, maxRebasedAnswers)
-}
+/** The start of the ID of a question that stands for one boolean setting. Its dotted path follows. */
+const settingIdPrefix = 'setting/'
 
 /**
- * Undoes the later answers, gives the `target` answer, and gives the later ones again. Returns undefined if
- * there is nothing to undo or `target` has no effect.
- */
-function rebase(
-  config: Config,
-  target: GivenAnswer,
-  laterAnswers: readonly GivenAnswer[],
-  charts: LoadedCharts,
-): Config | undefined {
-  const giveAnswer = (baseConfig: Config, { choice, answer }: GivenAnswer): Config =>
-    changeAnswer(baseConfig, choice, answer, charts)
-  const hasTarget = (result: Config): boolean =>
-    target.choice.read(buildFormState(result, charts)) === target.answer
-
-  // 1. Undo the later answers.
-  const undoneAnswers: GivenAnswer[] = []
-  let currentConfig = config
-  for (const previousAnswer of laterAnswers) {
-    // The current answer, or null if the question cannot be answered now.
-    const answer = canAnswer(currentConfig, previousAnswer, charts)
-      ? previousAnswer.choice.read(buildFormState(currentConfig, charts))
-      : null
-    if (answer === null || answer === previousAnswer.answer) continue
-    undoneAnswers.unshift({ ...previousAnswer, answer })
-    currentConfig = giveAnswer(currentConfig, previousAnswer)
-  }
-  if (undoneAnswers.length === 0) return undefined
-
-  // 2. Give the target answer.
-  currentConfig = giveAnswer(currentConfig, target)
-  if (!hasTarget(currentConfig)) return undefined
-
-  // 3. Give the later answers again. If one conflicts with the target, start over without it.
-  for (const undoneAnswer of undoneAnswers) {
-    const nextConfig = canAnswer(currentConfig, undoneAnswer, charts)
-      ? giveAnswer(currentConfig, undoneAnswer)
-      : null
-    if (nextConfig === null || !hasTarget(nextConfig)) {
-      const otherAnswers = laterAnswers.filter(({ choice }) => choice !== undoneAnswer.choice)
-      return rebase(config, target, otherAnswers, charts)
-    }
-    currentConfig = nextConfig
-  }
-  return currentConfig
-}
-
-/**
- * Applies the user's answer to a question. Saved values do not reflect answers given since, so switching back
- * rebases those answers, like Git commits: answering A, answering B and reverting A gives the same result as
- * B alone.
+ * Changes the answer to a question. If that switches it back to its previous answer, the questions that were
+ * answered in between are rebased.
  */
 export function answerQuestion(
   config: Config,
@@ -128,10 +46,117 @@ export function answerQuestion(
   answer: string,
   charts: LoadedCharts,
 ): Config {
-  const target = { choice: question, answer }
-  const rebasedConfig = rebase(config, target, listAnswersToRebase(config, target), {
-    ...charts,
-    skipsSavedAnswerUpdate: true,
-  })
-  return changeAnswer(config, question, answer, charts, rebasedConfig)
+  const targetStep = { question, answer }
+  const undoSteps = listUndoSteps(config, targetStep)
+  // Refreshing the saved answers in every step of the rebase would multiply its cost.
+  const rebasedConfig = rebase(config, targetStep, undoSteps, { ...charts, skipsSavedAnswerUpdate: true })
+  if (rebasedConfig === null) return changeAnswer(config, question, answer, charts)
+
+  // The rebase has written the new answer. The old one is saved as if the user had switched directly.
+  const change = prepareAnswerChange(config, question, answer, charts)
+  return change === null ? config : updateSavedAnswers(rebasedConfig, change)
+}
+
+/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
+export function buildSettingQuestion(path: Path): Question {
+  return {
+    id: settingIdPrefix + path.join('.'),
+    read: ({ view }) => String(getAtPath(view.effective, path) === true),
+    applyAnswer: (formState, answer) =>
+      applyEditsToConfig(formState, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
+  }
+}
+
+/**
+ * Lists the steps that undo the answers given since the target's question was last changed, the newest first.
+ * The list is empty unless the target switches a rebasable question back to its previous answer.
+ */
+function listUndoSteps(config: Config, targetStep: AnswerStep): readonly AnswerStep[] {
+  const targetId = targetStep.question.id
+  const [previousAnswer] = listEarlierAnswers(config, targetId)
+  const isSwitchingBack = previousAnswer?.answer === targetStep.answer
+  if (!isSwitchingBack || !findRebasableQuestion(targetId)) return []
+
+  const undoSteps: AnswerStep[] = []
+  for (const { choice: questionId, answer } of listAnswersReplacedLater(config, targetId)) {
+    const question = findRebasableQuestion(questionId)
+    if (question) undoSteps.push({ question, answer })
+  }
+  return undoSteps.slice(0, maxRebasedAnswers)
+}
+
+function findRebasableQuestion(id: string): RebasableQuestion | undefined {
+  if (!id.startsWith(settingIdPrefix)) return rebasableQuestions.find((question) => question.id === id)
+  const dottedPath = id.slice(settingIdPrefix.length)
+  return buildSettingQuestion(dottedPath.split('.'))
+}
+
+/**
+ * Undoes the later answers, gives the target answer, and gives the later ones again. Returns null if there is
+ * nothing to undo, or if the target answer does not take effect.
+ */
+function rebase(
+  config: Config,
+  targetStep: AnswerStep,
+  undoSteps: readonly AnswerStep[],
+  charts: LoadedCharts,
+): Config | null {
+  const hasTargetAnswer = (candidate: Config): boolean =>
+    targetStep.question.read(buildFormState(candidate, charts)) === targetStep.answer
+
+  const { undoneConfig, redoSteps } = undoLaterAnswers(config, undoSteps, charts)
+  if (redoSteps.length === 0) return null
+
+  let rebasedConfig = runStep(undoneConfig, targetStep, charts)
+  if (!hasTargetAnswer(rebasedConfig)) return null
+
+  for (const redoStep of redoSteps) {
+    const nextConfig = canRunStep(rebasedConfig, redoStep, charts)
+      ? runStep(rebasedConfig, redoStep, charts)
+      : null
+    if (nextConfig === null || !hasTargetAnswer(nextConfig)) {
+      // This answer conflicts with the target, so start over and leave its question alone.
+      const otherUndoSteps = undoSteps.filter(({ question }) => question !== redoStep.question)
+      return rebase(config, targetStep, otherUndoSteps, charts)
+    }
+    rebasedConfig = nextConfig
+  }
+  return rebasedConfig
+}
+
+/**
+ * Runs the undo steps that are possible and needed. Also returns the steps that give the undone answers
+ * again, the oldest first.
+ */
+function undoLaterAnswers(
+  config: Config,
+  undoSteps: readonly AnswerStep[],
+  charts: LoadedCharts,
+): { readonly undoneConfig: Config; readonly redoSteps: readonly AnswerStep[] } {
+  const redoSteps: AnswerStep[] = []
+  let undoneConfig = config
+  for (const undoStep of undoSteps) {
+    if (!canRunStep(undoneConfig, undoStep, charts)) continue
+    const currentAnswer = undoStep.question.read(buildFormState(undoneConfig, charts))
+    if (currentAnswer === null || currentAnswer === undoStep.answer) continue
+    redoSteps.unshift({ question: undoStep.question, answer: currentAnswer })
+    undoneConfig = runStep(undoneConfig, undoStep, charts)
+  }
+  return { undoneConfig, redoSteps }
+}
+
+function runStep(config: Config, { question, answer }: AnswerStep, charts: LoadedCharts): Config {
+  return changeAnswer(config, question, answer, charts)
+}
+
+/**
+ * Checks that the charts for an answer are loaded, which they may not be after a page reload, and that its
+ * question applies to the config.
+ */
+function canRunStep(config: Config, { question, answer }: AnswerStep, charts: LoadedCharts): boolean {
+  // For a chart that is not loaded, `getCatalog` returns the catalog of the current chart.
+  const isLoaded = (chartMinor: string): boolean => charts.getCatalog(chartMinor).minor === chartMinor
+  const requiredCharts = question.listRequiredCharts?.(config, answer) ?? []
+  if (!requiredCharts.every(isLoaded)) return false
+  return question.isAsked?.(buildFormState(config, charts)) !== false
 }

@@ -8,7 +8,7 @@ import {
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { getReplicasPath } from '../form/components.ts'
-import type { FormState } from '../form/step.ts'
+import type { FormState, QuestionEntry } from '../form/step.ts'
 import { formatQuantityWithSpace } from '../form/words.ts'
 import { setUps } from '../set-ups/index.ts'
 import { describeBackingStore } from '../steps/backing-store/choice.ts'
@@ -21,144 +21,200 @@ import { allPresets } from '../steps/start/presets.ts'
 import { withComponentPrefix } from '../summary/settings.ts'
 
 // Writes the sentence that tells the user what else an answer has changed, such as "The control plane now has
-// 3 replicas". `describeSideEffects` is the entry point.
-//
-// `before` and `after` are the states around the answer, and `current` is the state now, after any later
-// edits. The question `failures` asks how many nodes may fail, and `store` asks for the backing store.
+// 3 replicas".
 
-const readTopology = ({ config, view }: FormState) => deriveTopology(view.effective, config.chart)
+/** An answer that the user has given, with the states of the form around it. */
+interface AnswerEvent {
+  readonly questionId: string
+  /** The wizard step on which the question is. */
+  readonly stepId: string
+  readonly stateBefore: FormState
+  readonly stateAfter: FormState
+  /**
+   * The state now. Figures come from here, so that they stay correct if the user edits them after the answer.
+   */
+  readonly currentState: FormState
+}
+
+const questionIds = {
+  startingPoint: 'preset',
+  distribution: 'distro',
+  backingStore: 'store',
+  toleratedFailures: 'failures',
+}
+
+const maxNamedFields = 3
+
+/** Describes in one sentence what else an answer has changed; empty if there is nothing to say. */
+export function describeSideEffects(event: AnswerEvent): string {
+  const clauses = [
+    describeNewStartingPoint(event),
+    describeNewVersion(event),
+    describeNewBackingStore(event),
+    ...describeReplicasAndVolumes(event),
+    describeDisabledFeatures(event),
+    describeOverwrittenFields(event),
+  ]
+  return joinClauses(clauses.filter((clause) => clause !== null))
+}
+
+function describeNewStartingPoint({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
+  const newId = stateAfter.config.start.presetId
+  const hasChanged = newId !== stateBefore.config.start.presetId
+  if (!hasChanged || questionId === questionIds.startingPoint) return null
+  const startingPoint = allPresets.find(({ id }) => id === newId)
+  return startingPoint ? t`the starting point is now “${translate(startingPoint.title)}”` : null
+}
+
+function describeNewVersion({
+  questionId,
+  stateBefore,
+  stateAfter,
+  currentState,
+}: AnswerEvent): string | null {
+  if (questionId !== questionIds.distribution) return null
+  if (stateBefore.config.chart === stateAfter.config.chart) return null
+  return t`the version is now vCluster ${formatChartTitle(currentState.config.chart)}`
+}
+
+/** A new backing store is worth a mention, because it cannot be changed after installation. */
+function describeNewBackingStore({
+  questionId,
+  stateBefore,
+  stateAfter,
+  currentState,
+}: AnswerEvent): string | null {
+  if (questionId !== questionIds.toleratedFailures) return null
+  if (readTopology(stateBefore).store === readTopology(stateAfter).store) return null
+  return t`the backing store is now “${describeBackingStore(currentState)}”`
+}
+
+/** Describes changed replicas and volumes, which cost money, in up to two clauses. */
+function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
+  const { questionId, currentState } = event
+  if (questionId !== questionIds.backingStore && questionId !== questionIds.toleratedFailures) return []
+
+  const { controlPlaneReplicas: replicaCount, hasEtcdStatefulSet } = readTopology(currentState)
+  const replicas = replicaCount === 1 ? t`1 replica` : t`${replicaCount} replicas`
+  // The question about failures shows the replicas itself.
+  const shouldMentionReplicas = questionId === questionIds.backingStore && hasChangedReplicas(event)
+  const replicaClauses = shouldMentionReplicas ? [t`the control plane now has ${replicas}`] : []
+  if (!hasChangedVolumes(event)) return replicaClauses
+
+  const volumes = describeVolumes(currentState)
+  if (volumes === null) return [...replicaClauses, t`no volume is created any more`]
+  if (hasEtcdStatefulSet) return [...replicaClauses, t`etcd now has ${volumes}`]
+  if (shouldMentionReplicas) return [t`the control plane now has ${replicas} and ${volumes}`]
+  return [t`the control plane now has ${volumes}`]
+}
+
+function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
+  return readTopology(stateBefore).controlPlaneReplicas !== readTopology(stateAfter).controlPlaneReplicas
+}
+
+/**
+ * Checks whether the data volumes have changed in number or size, or moved between the control plane and
+ * etcd.
+ */
+function hasChangedVolumes({ stateBefore, stateAfter }: AnswerEvent): boolean {
+  const hasMoved =
+    readTopology(stateBefore).hasEtcdStatefulSet !== readTopology(stateAfter).hasEtcdStatefulSet
+  return hasMoved || describeVolumes(stateBefore) !== describeVolumes(stateAfter)
+}
+
+function readTopology({ config, view }: FormState) {
+  return deriveTopology(view.effective, config.chart)
+}
 
 /** Returns a text such as "3 volumes of 10 Gi", or null if the chart creates no volume for the data. */
 function describeVolumes({ config, view }: FormState): string | null {
-  const { location, count, size } = describeDataVolumes(findViewComponents(config.chart, view))
+  const components = findViewComponents(config.chart, view)
+  const { location, count, size } = describeDataVolumes(components)
   if (location.kind !== 'claims') return null
   return count === 1
     ? t`a ${formatQuantityWithSpace(size)} volume`
     : t`${count} volumes of ${formatQuantityWithSpace(size)}`
 }
 
-/**
- * Describes changes to the backing store, which cannot be changed after installation, and to replicas and
- * volumes, which cost money. A change that the answered question already shows is left out.
- */
-function describeStoreChanges(
-  questionId: string,
-  before: FormState,
-  after: FormState,
-  current: FormState,
-): readonly string[] {
-  const [oldTopology, newTopology] = [readTopology(before), readTopology(after)]
-  const clauses: string[] = []
-  if (questionId === 'failures' && oldTopology.store !== newTopology.store)
-    clauses.push(t`the backing store is now “${describeBackingStore(current)}”`)
-
-  const { controlPlaneReplicas: count, hasEtcdStatefulSet: hasEtcd } = readTopology(current)
-  const replicas = count === 1 ? t`1 replica` : t`${count} replicas`
-  const volumes = describeVolumes(current)
-  const hasNewReplicas =
-    questionId === 'store' && oldTopology.controlPlaneReplicas !== newTopology.controlPlaneReplicas
-  const hasNewVolumes =
-    oldTopology.hasEtcdStatefulSet !== newTopology.hasEtcdStatefulSet ||
-    describeVolumes(before) !== describeVolumes(after)
-  if (hasNewReplicas && hasNewVolumes && volumes !== null && !hasEtcd)
-    return [t`the control plane now has ${replicas} and ${volumes}`]
-
-  if (hasNewReplicas) clauses.push(t`the control plane now has ${replicas}`)
-  if (!hasNewVolumes) return clauses
-  if (volumes === null) return [...clauses, t`no volume is created any more`]
-  return [...clauses, hasEtcd ? t`etcd now has ${volumes}` : t`the control plane now has ${volumes}`]
-}
-
-const getStepTitle = (id: string | undefined): string =>
-  translate(steps.find((step) => step.id === id)?.title ?? '')
-
-/** Null means that the values match no answer, which does not count as off. */
-const isOff = (answer: string | null): boolean => answer === 'off' || answer === 'none' || answer === ''
-
 /** Names the features that the answer has turned off, such as etcd backups after a switch to SQLite. */
-function describeDroppedFeatures(questionId: string, before: FormState, after: FormState): readonly string[] {
-  // Only features that require something can be turned off by the answer to another question.
-  const features = [
-    zoneSwitch,
-    ...setUps.flatMap(({ question, precondition }) => (question && precondition ? question : [])),
-  ]
-  const titles = features
-    .filter(
-      ({ questionId: choice, read }) =>
-        choice !== questionId && read(before) !== read(after) && isOff(read(after)),
-    )
-    .map(({ title }) => `“${translate(title)}”`)
-  return titles.length > 0 ? [t`this answer turned off ${titles.join(', ')}`] : []
+function describeDisabledFeatures({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
+  const titles: string[] = []
+  for (const feature of listDependentFeatures()) {
+    if (feature.questionId === questionId) continue
+    const newAnswer = feature.read(stateAfter)
+    // Null means that the values match no answer, which does not count as off.
+    const isOff = newAnswer === 'off' || newAnswer === 'none' || newAnswer === ''
+    if (isOff && newAnswer !== feature.read(stateBefore)) titles.push(`“${translate(feature.title)}”`)
+  }
+  return titles.length > 0 ? t`this answer turned off ${titles.join(', ')}` : null
 }
 
-const maxNamedFields = 3
+/**
+ * Lists the questions of the features that require something. Only those can be turned off by the answer to
+ * another question.
+ */
+function listDependentFeatures(): readonly QuestionEntry[] {
+  const features: QuestionEntry[] = [zoneSwitch]
+  for (const { question, precondition } of setUps) {
+    if (question && precondition) features.push(question)
+  }
+  return features
+}
+
+/** Names the fields on other steps in which the answer has changed a value that the user had entered. */
+function describeOverwrittenFields(event: AnswerEvent): string | null {
+  const { questionId, stepId, stateBefore, stateAfter } = event
+  const fieldNames = new Set<string>()
+  for (const { path, before: oldValue } of diffValues(
+    stateBefore.config.overrides,
+    stateAfter.config.overrides,
+  )) {
+    if (isCoveredByOtherClause(questionId, path)) continue
+    // A value that came from the starting point is not the user's own.
+    const wasEnteredByUser = oldValue !== undefined && differsFromStart(stateBefore.config, path)
+    const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId) : null
+    if (fieldName !== null) fieldNames.add(fieldName)
+  }
+  if (fieldNames.size === 0) return null
+  const nameList = [...fieldNames].slice(0, maxNamedFields).join(', ')
+  if (fieldNames.size > maxNamedFields) return t`your entries changed in ${nameList} and other settings`
+  return t`your entry changed in ${nameList}`
+}
 
 /**
- * Checks whether `describeStoreChanges` covers a setting, or the setting only moves with the data to another
- * volume.
+ * Checks whether `describeReplicasAndVolumes` covers a setting, or the setting only moves with the data to
+ * another volume.
  */
-const isDescribedWithStore = (questionId: string, path: Path): boolean =>
-  isClaimSetting(path) || (questionId === 'store' && path.join('.') === getReplicasPath('controlPlane'))
+function isCoveredByOtherClause(questionId: string, path: Path): boolean {
+  if (isClaimSetting(path)) return true
+  return questionId === questionIds.backingStore && path.join('.') === getReplicasPath('controlPlane')
+}
 
-/** Names the fields on other steps whose user-entered values the answer has changed. */
-function describeChangedEntries(
-  questionId: string,
-  step: string,
-  { config }: FormState,
-  after: FormState,
-): readonly string[] {
-  const titles = diffValues(config.overrides, after.config.overrides).flatMap(({ path, before }) => {
-    const places = findFormLocations(path)
-    const isTyped =
-      before !== undefined && !isDescribedWithStore(questionId, path) && differsFromStart(config, path)
-    const { entry } = places[0] ?? {}
+/**
+ * Returns the quoted title of a setting's field, followed by the title of its step in parentheses. Returns
+ * null unless the setting is edited only by fields, and only on steps other than `ownStepId`.
+ */
+function nameFieldOnOtherStep(path: Path, ownStepId: string): string | null {
+  const locations = findFormLocations(path)
+  for (const { stepId, entry } of locations) {
     // An entry with a `path` is a field; the others are questions.
-    const isFieldOnOtherStep =
-      entry && places.every((place) => place.stepId !== step && place.entry && 'path' in place.entry)
-    return isTyped && isFieldOnOtherStep
-      ? `“${withComponentPrefix(translate(entry.title), path)}” (${getStepTitle(places[0]?.stepId)})`
-      : []
-  })
-  const uniqueTitles = [...new Set(titles)]
-  const list = uniqueTitles.slice(0, maxNamedFields).join(', ')
-  if (uniqueTitles.length > maxNamedFields) return [t`your entries changed in ${list} and other settings`]
-  return list === '' ? [] : [t`your entry changed in ${list}`]
+    const isField = entry && 'path' in entry
+    if (!isField || stepId === ownStepId) return null
+  }
+  const [firstLocation] = locations
+  if (!firstLocation?.entry) return null
+  const fieldTitle = withComponentPrefix(translate(firstLocation.entry.title), path)
+  const step = steps.find(({ id }) => id === firstLocation.stepId)
+  return `“${fieldTitle}” (${translate(step?.title ?? '')})`
 }
 
 /**
  * Joins clauses such as "etcd now has 3 volumes of 10 Gi" to one sentence. The name etcd stays in lower case.
  */
 function joinClauses(clauses: readonly string[]): string {
-  const last = clauses.at(-1)
-  if (last === undefined) return ''
-  const text = clauses.length === 1 ? last : t`${clauses.slice(0, -1).join(', ')}, and ${last}`
-  return `${text.startsWith('etcd') ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`
-}
-
-/**
- * Describes in one sentence what else an answer has changed; empty if there is nothing to say.
- * @param questionId the ID of the answered question, which is on the wizard step `step`
- * @param current the current state, so that the figures stay correct if the user edits them after the answer
- */
-export function describeSideEffects(
-  questionId: string,
-  step: string,
-  before: FormState,
-  after: FormState,
-  current = after,
-): string {
-  const clauses: string[] = []
-  const { presetId } = after.config.start
-  const newPreset = allPresets.find(({ id }) => id === presetId && id !== before.config.start.presetId)
-  if (newPreset && questionId !== 'preset')
-    clauses.push(t`the starting point is now “${translate(newPreset.title)}”`)
-  if (questionId === 'distro' && before.config.chart !== after.config.chart)
-    clauses.push(t`the version is now vCluster ${formatChartTitle(current.config.chart)}`)
-  if (questionId === 'store' || questionId === 'failures')
-    clauses.push(...describeStoreChanges(questionId, before, after, current))
-  clauses.push(
-    ...describeDroppedFeatures(questionId, before, after),
-    ...describeChangedEntries(questionId, step, before, after),
-  )
-  return joinClauses(clauses)
+  const lastClause = clauses.at(-1)
+  if (lastClause === undefined) return ''
+  const text = clauses.length === 1 ? lastClause : t`${clauses.slice(0, -1).join(', ')}, and ${lastClause}`
+  const sentence = text.startsWith('etcd') ? text : text.charAt(0).toUpperCase() + text.slice(1)
+  return `${sentence}.`
 }

@@ -1,4 +1,4 @@
-import { apply, isSameJson } from '../../core/index.ts'
+import { apply, isSameJson, type JsonObject } from '../../core/index.ts'
 import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
@@ -13,52 +13,79 @@ import type { Config } from '../../core/config.ts'
 // (a rule in a network policy).
 
 /**
- * Removes the settings of a set-up when its requirement stops being met, and restores them when it is met
- * again. For example, the etcd backup job is removed together with etcd, and returns with it.
- *
- * The removed settings are saved like those of an earlier answer, as the answer `met` to a question
- * `requires.<set-up>`.
- */
-function suspendOrResume(setUp: SetUp, oldInput: FormState, { config, view }: FormState): Config {
-  const isMet = setUp.precondition?.(config, view)
-  const wasMet = setUp.precondition?.(oldInput.config, oldInput.view)
-  if (isMet === wasMet) return config
-
-  const questionId = `requires.${setUp.question?.questionId}`
-  const [savedAnswer] = listEarlierAnswers(config, questionId)
-  const configWithoutSavedAnswer = savedAnswer ? withEarlierAnswers(config, questionId, []) : config
-  if (isMet) {
-    // `wanted` holds the settings that were removed. Settings that exist now win over them.
-    const restoredOverrides = mergeChanges(config.overrides, {}, savedAnswer?.wanted ?? {})
-    return apply(configWithoutSavedAnswer, { overrides: restoredOverrides })
-  }
-
-  const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
-  // Applying the difference to an empty map gives just the removed settings.
-  const removedValues = mergeChanges({}, remainingOverrides, config.overrides)
-  if (isSameJson(removedValues, {})) return configWithoutSavedAnswer
-  return withEarlierAnswers(apply(config, { overrides: remainingOverrides }), questionId, [
-    { choice: questionId, answer: 'met', plain: {}, wanted: removedValues },
-  ])
-}
-
-/**
  * Adapts all set-ups to a change of the config, so that it does not matter whether the change or the set-up
  * came first.
  */
 export function updateSetUps(oldConfig: Config, newConfig: Config, charts: LoadedCharts): Config {
   if (newConfig === oldConfig) return newConfig
-  const oldInput = buildFormState(oldConfig, charts)
-  const refreshInput = (input: FormState, config: Config): FormState =>
-    config === input.config ? input : buildFormState(config, charts)
-
-  let currentInput = buildFormState(newConfig, charts)
+  const oldState = buildFormState(oldConfig, charts)
+  let state = buildFormState(newConfig, charts)
   for (const setUp of setUps) {
-    currentInput = refreshInput(currentInput, suspendOrResume(setUp, oldInput, currentInput))
-    if (setUp.updateAfterChange) {
-      const overrides = setUp.updateAfterChange(oldInput, currentInput)
-      currentInput = refreshInput(currentInput, apply(currentInput.config, { overrides }))
-    }
+    const configAfterPrecondition = followPrecondition(setUp, oldState, state)
+    state = rebuildStateIfChanged(state, configAfterPrecondition, charts)
+    if (!setUp.updateAfterChange) continue
+
+    const overrides = setUp.updateAfterChange(oldState, state)
+    const configAfterUpdate = apply(state.config, { overrides })
+    state = rebuildStateIfChanged(state, configAfterUpdate, charts)
   }
-  return currentInput.config
+  return state.config
+}
+
+function rebuildStateIfChanged(state: FormState, config: Config, charts: LoadedCharts): FormState {
+  return config === state.config ? state : buildFormState(config, charts)
+}
+
+/**
+ * Removes the settings of a set-up when its precondition stops being met, and restores them when it is met
+ * again. For example, the etcd backup job is removed together with etcd, and returns with it.
+ */
+function followPrecondition(setUp: SetUp, oldState: FormState, newState: FormState): Config {
+  const isMet = setUp.precondition?.(newState.config, newState.view)
+  const wasMet = setUp.precondition?.(oldState.config, oldState.view)
+  if (isMet === wasMet) return newState.config
+  return isMet ? resumeSetUp(setUp, newState.config) : suspendSetUp(setUp, newState.config)
+}
+
+/** Removes the settings of a set-up from the overrides, and stores them for `resumeSetUp`. */
+function suspendSetUp(setUp: SetUp, config: Config): Config {
+  const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
+  // Applying the changes from the remaining to the full overrides to an empty map gives just the removed
+  // settings.
+  const removedValues = mergeChanges({}, remainingOverrides, config.overrides)
+  if (isSameJson(removedValues, {})) return clearSuspendedValues(setUp, config)
+  const suspendedConfig = apply(config, { overrides: remainingOverrides })
+  return storeSuspendedValues(setUp, suspendedConfig, removedValues)
+}
+
+/** Adds the stored settings of a set-up to the overrides. Settings that exist now win over them. */
+function resumeSetUp(setUp: SetUp, config: Config): Config {
+  const suspendedValues = readSuspendedValues(setUp, config) ?? {}
+  // Compared with an empty map, every stored setting is a change to apply.
+  const overrides = mergeChanges(config.overrides, {}, suspendedValues)
+  return apply(clearSuspendedValues(setUp, config), { overrides })
+}
+
+/**
+ * Returns the ID under which the settings of a suspended set-up are stored. They share the list in which the
+ * config saves the values of replaced answers, so the ID stands in for that of a question.
+ */
+function getStorageId(setUp: SetUp): string {
+  return `requires.${setUp.question?.questionId}`
+}
+
+function storeSuspendedValues(setUp: SetUp, config: Config, values: JsonObject): Config {
+  const storageId = getStorageId(setUp)
+  const savedAnswer = { choice: storageId, answer: 'met', plain: {}, wanted: values }
+  return withEarlierAnswers(config, storageId, [savedAnswer])
+}
+
+function readSuspendedValues(setUp: SetUp, config: Config): JsonObject | undefined {
+  const [savedAnswer] = listEarlierAnswers(config, getStorageId(setUp))
+  return savedAnswer?.wanted
+}
+
+function clearSuspendedValues(setUp: SetUp, config: Config): Config {
+  if (readSuspendedValues(setUp, config) === undefined) return config
+  return withEarlierAnswers(config, getStorageId(setUp), [])
 }

@@ -183,10 +183,10 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
   // With placeholders, a tool gets the same files as with one of the other choices.
   const isFilledIn = sampleOf(ways, 3).some((way) => way[0] === target && way[1] === kind)
 
-  test.each(choices.filter((choice) => isFilledIn || choice !== 'hidden'))(
+  test.each(choices.filter((choice) => isFilledIn || choice !== 'placeholders'))(
     'secrets %s: the steps install the values of the form',
     (choice) => {
-      const password = choice === 'hidden' ? mark : awkward
+      const password = choice === 'placeholders' ? mark : awkward
       const delivery = delivered(formWith(password, kind === 'one' ? names[0] : 'each-vcluster'), target, {
         fleet,
         choice,
@@ -207,9 +207,9 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
         [],
       )
       expect(texts).not.toContain(mark)
-      expect(choice === 'hidden' ? JSON.stringify(delivery.files) : '').not.toContain(mark)
+      expect(choice === 'placeholders' ? JSON.stringify(delivery.files) : '').not.toContain(mark)
 
-      if (choice === 'apart') host.sh('git add --all')
+      if (choice === 'separateFiles') host.sh('git add --all')
       const leaks = [...host.inGit()].filter(
         ([, text]) => text.includes(mark) || text.includes('config.yaml:'),
       )

@@ -25,14 +25,16 @@ const commandsOf = ({ steps }: Delivery, step: string) =>
 
 test('consent to include a secret holds only for the same secrets and the same default', () => {
   const answers = { [delivered(secret, 'docker').question]: 'included' } as const
-  expect(delivered(secret, 'flux', { answers }).choice).toBe('apart')
+  expect(delivered(secret, 'flux', { answers }).choice).toBe('separateFiles')
   const forGit = { answers: { [delivered(secret, 'flux').question]: 'included' } } as const
   expect(delivered(withEnv(['DB_PASSWORD', 'Yk8tiger3z']), 'flux', forGit).choice).toBe('included')
-  expect(delivered(withEnv(['LEVEL', 'on'], ['DB_PASSWORD', password]), 'flux', forGit).choice).toBe('apart')
+  expect(delivered(withEnv(['LEVEL', 'on'], ['DB_PASSWORD', password]), 'flux', forGit).choice).toBe(
+    'separateFiles',
+  )
 })
 
 test('a choice that the target does not offer is ignored', () =>
-  expect(delivered(secret, 'manifests', { choice: 'hidden' }).choice).toBe('apart'))
+  expect(delivered(secret, 'manifests', { choice: 'placeholders' }).choice).toBe('separateFiles'))
 
 test('invalid editor text is saved as it is, but tools get the last valid values', () => {
   const form = { ...secret, invalidText: 'a: [' }
@@ -49,23 +51,28 @@ test('invalid editor text is saved as it is, but tools get the last valid values
 
 describe('one virtual cluster', () => {
   test.each([
-    ['helm', 'apart', ['values.yaml', secretFile, ignoreFile], 'secrets install'],
-    ['helm', 'hidden', ['values.yaml'], 'fill-in install'],
+    ['helm', 'separateFiles', ['values.yaml', secretFile, ignoreFile], 'secrets install'],
+    ['helm', 'placeholders', ['values.yaml'], 'fill-in install'],
     ['helm', 'included', ['values.yaml'], 'install'],
-    ['terraform', 'apart', ['main.tf', 'values.yaml', secretFile, ignoreFile], 'secrets commit install'],
     [
       'terraform',
-      'hidden',
+      'separateFiles',
+      ['main.tf', 'values.yaml', secretFile, ignoreFile],
+      'secrets commit install',
+    ],
+    [
+      'terraform',
+      'placeholders',
       ['main.tf', 'values.yaml', secretFile, ignoreFile],
       'fill-in secrets commit install',
     ],
     ['terraform', 'included', ['main.tf', 'values.yaml'], 'install'],
-    ['argo-cd', 'apart', ['do-not-commit/my-vcluster.yaml', ignoreFile], 'secrets install'],
+    ['argo-cd', 'separateFiles', ['do-not-commit/my-vcluster.yaml', ignoreFile], 'secrets install'],
   ] as const)('%s with secrets %s: %j, and the steps %s', (target, choice, names, steps) => {
     const delivery = delivered(secret, target, { choice })
     expect(namesOf(delivery)).toEqual(names)
     expect(idsOf(delivery).replace(' deploy', '')).toBe(`check ${steps} see connect`)
-    expect(JSON.stringify(delivery.files).includes(password)).toBe(choice !== 'hidden')
+    expect(JSON.stringify(delivery.files).includes(password)).toBe(choice !== 'placeholders')
     expect(JSON.stringify(delivery.steps)).not.toMatch(new RegExp(`${password}|gitignore`))
   })
 
@@ -78,7 +85,7 @@ describe('one virtual cluster', () => {
     ['no secret', plain, undefined, null],
     ['a secret value', secret, undefined, 'secret'],
     ['a secret in a comment', commented, 'included', 'secret'],
-    ['a secret that is removed from a comment', commented, 'hidden', null],
+    ['a secret that is removed from a comment', commented, 'placeholders', null],
   ] as const)('the command contains the values unless they have a secret: %s', (_, form, choice, inFile) => {
     const delivery = delivered(form, 'helm', { choice })
     expect(delivery.inFile).toBe(inFile)
@@ -106,7 +113,9 @@ test('a running virtual cluster that is not in Git gets the file of its tool', (
   expect(namesOf(delivered(running, 'cluster-api'))).toEqual(['my-vcluster.yaml']))
 
 test('a values file with placeholders stays one file, also for a tool that uses Git', () =>
-  expect(namesOf(delivered(secret, 'flux', { parcel: 'text', choice: 'hidden' }))).toEqual(['values.yaml']))
+  expect(namesOf(delivered(secret, 'flux', { parcel: 'text', choice: 'placeholders' }))).toEqual([
+    'values.yaml',
+  ]))
 
 test('the manifests are the rendered objects, whatever the tool', () =>
   expect(delivered(plain, 'flux', { parcel: 'manifests' }).files[0]?.text).toContain('kind: StatefulSet'))

@@ -7,14 +7,20 @@ import {
   buildSecretsSteps,
   type TargetFile,
   buildTargetFiles,
-  type TargetId,
   targetIds,
   type DownloadInput,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
 import { getActiveFleet } from '../../core/index.ts'
+import type { Fleet } from '../../core/config.ts'
 import { finishReadme, withShareLink } from './file-notes.ts'
-import { buildFleetGuide, type InstallGuide, buildEmptyGuide, buildSingleClusterGuide } from './guides.ts'
+import {
+  buildFleetGuide,
+  type InstallGuide,
+  buildFailedGuide,
+  buildFilesOnlyGuide,
+  buildSingleClusterGuide,
+} from './guides.ts'
 import type { BoundChart, DeliveryRequest } from './request.ts'
 import {
   findSecrets,
@@ -25,140 +31,186 @@ import {
 } from './secrets.ts'
 
 // Turns a finished config into what the user takes away: files and install steps for an installer such as
-// Helm or Flux (the "target").
-//
-// Secrets in the values are `included` as they are, `hidden` behind placeholders, or kept `apart` in files
-// that Git ignores. A fleet is a group of virtual clusters that share their values.
-//
-// The `parcel` of a request says what the user wants: the editor's `text`, the rendered `manifests`, the
-// files for one `tool`, or `everything`.
+// Helm or Flux. It also decides what happens to the secrets in those files.
 
 /** The files and install steps, and how the secrets in them were handled. */
 export interface Delivery extends InstallGuide {
-  /** The secrets that were found in the config. */
   readonly found: FoundSecrets
-  /** The offered ways to handle secrets, the default first. Empty if there are no secrets. */
+  /** The default comes first. Empty if there are no secrets. */
   readonly choices: readonly SecretChoice[]
-  /** The way that was used: the user's choice, or else the default. */
+  /** What the user has chosen, or else the default. */
   readonly choice: SecretChoice
   /**
-   * The key under which the user's `choice` is remembered. It changes with the paths of the secrets and with
-   * the default choice, so that including a password for Docker does not count as consent to commit it to
+   * The key under which the user's choice is remembered. It changes with the paths of the secrets and with
+   * the default handling, so that including a password for Docker does not count as consent to commit it to
    * Git.
    */
   readonly question: string
+}
+
+type SecretDecision = Omit<Delivery, keyof InstallGuide>
+
+/** Everything that the files and steps are built from. */
+interface DeliveryContext {
+  /** Has the config with the real secrets. */
+  readonly request: DeliveryRequest
+  readonly decision: SecretDecision
+  /** Has the config that goes into the files, which may have placeholders instead. */
+  readonly fileInput: DownloadInput
+  readonly operations: BoundChart
 }
 
 /**
  * Computes the files and install steps that a user can copy or download, and how secrets are handled in them.
  * The output tabs, the Install step, the save dialog and the zip only present this result.
  */
-export function deliver(request: DeliveryRequest, chart: BoundChart): Delivery {
-  const { config, view, target, parcel, answers: rememberedChoices } = request
-
-  // 1. Decide how to handle secrets. Editor text that cannot be parsed is delivered instead of the values, so
-  //    their secrets do not count then.
-  const foundSecrets = findSecrets(config, view)
-  const isInvalidText = parcel === 'text' && config.invalidText !== null
-  const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
-  const choices = listSecretChoices(config, target, relevantSecrets)
-  const choiceKey = JSON.stringify([choices[0], foundSecrets.inValues.map(({ path }) => path)])
-  const secretChoice =
-    choices.find((offeredChoice) => offeredChoice === rememberedChoices[choiceKey]) ??
-    choices[0] ??
-    'included'
-  const decision = { found: foundSecrets, choices, choice: secretChoice, question: choiceKey }
-
-  // 2. Write the files and steps accordingly.
-  const input = buildTargetInput(request, decision, chart)
-  return { ...decision, ...buildGuide(request, input, decision, chart) }
+export function deliver(request: DeliveryRequest, operations: BoundChart): Delivery {
+  const decision = decideSecretHandling(request)
+  const fileInput = buildFileInput(request, decision, operations)
+  const filesAndSteps = buildFilesAndSteps({ request, decision, fileInput, operations })
+  return { ...decision, ...filesAndSteps }
 }
 
-type SecretDecision = Pick<Delivery, 'found' | 'choices' | 'choice'>
+function decideSecretHandling(request: DeliveryRequest): SecretDecision {
+  const { config, view } = request
+  const foundSecrets = findSecrets(config, view)
+  // Editor text that cannot be parsed is delivered instead of the values, so their secrets do not count then.
+  const isInvalidText = request.parcel === 'text' && config.invalidText !== null
+  const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
+  const offeredSecretHandlings = listSecretChoices(config, request.target, relevantSecrets)
+  const [defaultHandling] = offeredSecretHandlings
+
+  const secretPaths = foundSecrets.inValues.map(({ path }) => path)
+  const secretChoiceKey = JSON.stringify([defaultHandling, secretPaths])
+  const chosenHandling = offeredSecretHandlings.find(
+    (handling) => handling === request.answers[secretChoiceKey],
+  )
+  const secretHandling = chosenHandling ?? defaultHandling ?? 'included'
+  return {
+    found: foundSecrets,
+    choices: offeredSecretHandlings,
+    choice: secretHandling,
+    question: secretChoiceKey,
+  }
+}
 
 /**
- * Builds the input for the file writers. Depending on `choice`, secrets are included, moved to private files
- * or replaced by placeholders.
+ * Builds the input for the file writers, with the secrets handled as decided. Its `secrets` are the settings
+ * that move into separate files, or null if none move.
  */
-function buildTargetInput(
+function buildFileInput(
   request: DeliveryRequest,
-  { found: foundSecrets, choices, choice }: SecretDecision,
-  chart: BoundChart,
+  decision: SecretDecision,
+  operations: BoundChart,
 ): DownloadInput {
-  const { config, catalog, view, parcel, target, ociChart } = request
-  const input = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
-  if (choice === 'included') return input
-  const secrets = { redactedSecrets: foundSecrets.inValues }
-  // Keep the real values, but use the redacted text: comments go into committed files, and may contain
-  // secrets.
-  if (choice === 'apart')
-    return { ...input, secrets, view: chart.derive({ ...config, text: foundSecrets.redacted.text }) }
+  const { config, catalog, view, ociChart } = request
+  const unchangedInput = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
+  if (decision.choice === 'included') return unchangedInput
+
+  const redactedConfig = decision.found.redacted
+  const settingsToMove = { redactedSecrets: decision.found.inValues }
+  if (decision.choice === 'separateFiles') {
+    // The values stay real, but the text is redacted: its comments go into committed files, and may contain
+    // secrets.
+    const viewWithRedactedComments = operations.derive({ ...config, text: redactedConfig.text })
+    return { ...unchangedInput, secrets: settingsToMove, view: viewWithRedactedComments }
+  }
+
   // Settings with placeholders also go into the files that Git ignores. Otherwise, the user would fill them
   // in and commit the secrets.
-  const usesPrivateFiles = parcel === 'tool' && isCommittedToGit(config, target) && choices.includes('apart')
+  const shouldMovePlaceholders = isForGitRepository(request) && decision.choices.includes('separateFiles')
   return {
-    ...input,
-    config: foundSecrets.redacted,
-    view: chart.derive(foundSecrets.redacted),
-    secrets: usesPrivateFiles ? secrets : null,
+    ...unchangedInput,
+    config: redactedConfig,
+    view: operations.derive(redactedConfig),
+    secrets: shouldMovePlaceholders ? settingsToMove : null,
   }
 }
 
-/** Builds the files and steps that `request.parcel` asks for. */
-function buildGuide(
-  request: DeliveryRequest,
-  input: DownloadInput,
-  decision: SecretDecision,
-  chart: BoundChart,
-): InstallGuide {
-  const { config, parcel, target, shell, link } = request
-  const { found: foundSecrets, choice } = decision
-  const { invalidText } = input.config
-  if (parcel === 'text' && invalidText !== null)
-    return buildGuideWithoutSteps([{ name: 'values.yaml', text: invalidText, language: 'yaml' }])
+/** Checks whether the request is for the files of one installer, and those files get committed. */
+function isForGitRepository(request: DeliveryRequest): boolean {
+  return request.parcel === 'tool' && isCommittedToGit(request.config, request.target)
+}
 
-  const fleet = getActiveFleet(config.cluster)
-  if (parcel === 'everything' && fleet) {
-    const buildFleetFiles = (id: TargetId) =>
-      buildFleetGuide(fleet, { ...request, target: id }, input, chart).files.map((file) => ({
-        ...file,
-        name: `${id}/${file.name}`,
-      }))
-    return buildGuideWithoutSteps(targetIds.filter((id) => getFleetSupport(id)).flatMap(buildFleetFiles))
+function buildFilesAndSteps(context: DeliveryContext): InstallGuide {
+  const { request, fileInput } = context
+  const fleet = getActiveFleet(request.config.cluster)
+  switch (request.parcel) {
+    case 'text':
+      return buildEditorTextFile(fileInput)
+    case 'manifests':
+      return buildFilesInFormat('manifests', fileInput)
+    case 'everything':
+      return buildFilesOnlyGuide(fleet ? buildFleetBundle(fleet, context) : buildSingleClusterBundle(context))
+    case 'tool': {
+      // A running virtual cluster that is deployed from Git gets only a values file: generated files must not
+      // replace the user's own.
+      const isRunningFromGit = Boolean(request.config.cluster.previous) && isForGitRepository(request)
+      return isRunningFromGit ? buildFilesInFormat('values', fileInput) : buildInstallerGuide(fleet, context)
+    }
   }
-  if (parcel === 'everything')
-    return buildGuideWithoutSteps(
-      buildBundleFiles(input).map((file) =>
-        finishReadme(withShareLink(file, link), { link, found: foundSecrets, choice }),
-      ),
-    )
+}
 
-  // A running virtual cluster that is deployed from Git gets only a values file: generated files must not
-  // replace the user's own.
-  const isRunningFromGit = parcel === 'tool' && config.cluster.previous && isCommittedToGit(config, target)
-  if (parcel !== 'tool' || isRunningFromGit) {
-    const result = buildTargetFiles(parcel === 'manifests' ? parcel : 'values', input)
-    return result.ok ? buildGuideWithoutSteps(result.files) : buildEmptyGuide(result.message)
-  }
+/** Delivers the values file as it is in the editor, even if it cannot be parsed. */
+function buildEditorTextFile(fileInput: DownloadInput): InstallGuide {
+  const { invalidText } = fileInput.config
+  if (invalidText === null) return buildFilesInFormat('values', fileInput)
+  return buildFilesOnlyGuide([{ name: 'values.yaml', text: invalidText, language: 'yaml' }])
+}
 
-  // The files and steps for one tool.
-  const hasSecrets = foundSecrets.inValues.length > 0 || (foundSecrets.isInText && choice === 'included')
+function buildFilesInFormat(format: 'values' | 'manifests', fileInput: DownloadInput): InstallGuide {
+  const result = buildTargetFiles(format, fileInput)
+  return result.ok ? buildFilesOnlyGuide(result.files) : buildFailedGuide(result.message)
+}
+
+/**
+ * Builds the files of a fleet (several virtual clusters with shared values) for every installer that supports
+ * one, each in its own folder.
+ */
+function buildFleetBundle(
+  fleet: Fleet,
+  { request, fileInput, operations }: DeliveryContext,
+): readonly TargetFile[] {
+  const fleetInstallerIds = targetIds.filter((installerId) => Boolean(getFleetSupport(installerId)))
+  return fleetInstallerIds.flatMap((installerId) => {
+    const { files } = buildFleetGuide(fleet, { ...request, target: installerId }, fileInput, operations)
+    return files.map((file) => ({ ...file, name: `${installerId}/${file.name}` }))
+  })
+}
+
+/** Builds the files of one virtual cluster for all installers. */
+function buildSingleClusterBundle({ request, decision, fileInput }: DeliveryContext): readonly TargetFile[] {
+  const readmeDetails = { link: request.link, found: decision.found, choice: decision.choice }
+  return buildBundleFiles(fileInput).map((file) =>
+    finishReadme(withShareLink(file, request.link), readmeDetails),
+  )
+}
+
+/** Builds the files and steps for the selected installer, including the steps that deal with secrets. */
+function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): InstallGuide {
+  const { request, decision, fileInput, operations } = context
+  const hasSecretValues = decision.found.inValues.length > 0
+  // A secret in a comment reaches the files only if secrets are included.
+  const hasSecretComment = decision.found.isInText && decision.choice === 'included'
   const guide = fleet
-    ? buildFleetGuide(fleet, request, input, chart)
-    : buildSingleClusterGuide(request, input, hasSecrets)
-  const installation = { target: getTarget(target), shell, kind: fleet?.kind ?? 'one', files: guide.files }
-  const hasPlaceholders = choice === 'hidden' && foundSecrets.inValues.length > 0
-  const secretSteps = [
-    ...(hasPlaceholders ? buildFillInSecretsSteps(installation, secretPlaceholder) : []),
-    ...buildSecretsSteps(installation),
-  ]
-  return { ...guide, steps: insertBeforeFilesAreRead(guide.steps, secretSteps) }
-}
+    ? buildFleetGuide(fleet, request, fileInput, operations)
+    : buildSingleClusterGuide(request, fileInput, { hasSecrets: hasSecretValues || hasSecretComment })
 
-const buildGuideWithoutSteps = (files: readonly TargetFile[]): InstallGuide => ({
-  ...buildEmptyGuide(null),
-  files,
-})
+  const installer = getTarget(request.target)
+  const installation = {
+    target: installer,
+    shell: request.shell,
+    kind: fleet?.kind ?? 'one',
+    files: guide.files,
+  }
+  const hasPlaceholders = hasSecretValues && decision.choice === 'placeholders'
+  const placeholderSteps = hasPlaceholders ? buildFillInSecretsSteps(installation, secretPlaceholder) : []
+  const separateFileSteps = buildSecretsSteps(installation)
+  return {
+    ...guide,
+    steps: insertBeforeFilesAreRead(guide.steps, [...placeholderSteps, ...separateFileSteps]),
+  }
+}
 
 /** Inserts steps before the first step that reads the files, or at the start if there is none. */
 function insertBeforeFilesAreRead(

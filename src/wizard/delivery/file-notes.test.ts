@@ -70,8 +70,8 @@ const found = {
 }
 
 test.each([
-  ['hidden', 'Replace every REPLACE-ME'],
-  ['apart', 'do-not-commit, which Git ignores'],
+  ['placeholders', 'Replace every REPLACE-ME'],
+  ['separateFiles', 'do-not-commit, which Git ignores'],
   ['included', 'secrets in plain text'],
 ] as const)(
   'the README says that secrets are %s, lists them as code, and ends with the link',
@@ -87,7 +87,7 @@ test.each([
 )
 
 test('only a README gets notes, and only for secrets or a link', () => {
-  expect(finishReadme(file('a: 1\n'), { link, found, choice: 'apart' })).toEqual(file('a: 1\n'))
+  expect(finishReadme(file('a: 1\n'), { link, found, choice: 'separateFiles' })).toEqual(file('a: 1\n'))
   expect(finishReadme(readme, { link: null, found: { inValues: [] }, choice: 'included' })).toEqual(readme)
 })
 

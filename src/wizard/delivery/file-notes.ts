@@ -4,20 +4,19 @@ import { formatPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FoundSecrets, SecretChoice } from './secrets.ts'
 
-// Adds notes to the files that the user downloads: which secrets they contain, and the link that opens the
-// same configuration in the wizard again.
+// Adds explanations to the files that the user downloads: which secrets they contain, and the link that opens
+// the same configuration in the wizard again.
 
-interface ReadmeNotes {
-  /** The share link, or null if there is none. */
+interface ReadmeDetails {
   readonly link: string | null
-  /** The secrets that were found in the values. */
   readonly found: Pick<FoundSecrets, 'inValues'>
   readonly choice: SecretChoice
 }
 
-const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
-  hidden: () => t`Detected secrets were left out. Replace every ${secretPlaceholder} before you install.`,
-  apart: () =>
+const sentencesBySecretHandling: Readonly<Record<SecretChoice, () => string>> = {
+  placeholders: () =>
+    t`Detected secrets were left out. Replace every ${secretPlaceholder} before you install.`,
+  separateFiles: () =>
     t`Files with secrets are in the folders ${privateFolder}, which Git ignores. Apply the Kubernetes objects in them yourself, before the other files.`,
   included: () =>
     t`These files contain secrets in plain text. Keep them out of version control, or encrypt them.`,
@@ -29,31 +28,32 @@ const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
  */
 const formatCodeSpan = (text: string): string => `\`${text.replaceAll(/[`\s]+/g, ' ')}\``
 
-function formatSecretsSection({ found, choice }: ReadmeNotes): string {
+function formatSecretsSection({ found, choice }: ReadmeDetails): string {
   if (found.inValues.length === 0) return ''
   const pathList = found.inValues.map(({ path }) => `- ${formatCodeSpan(formatPath(path))}\n`).join('')
-  return `\n${t`## Secrets`}\n\n${secretSentences[choice]()}\n\n${pathList}`
+  return `\n${t`## Secrets`}\n\n${sentencesBySecretHandling[choice]()}\n\n${pathList}`
 }
 
-const formatLinkSection = ({ link }: ReadmeNotes): string =>
+const formatLinkSection = ({ link }: ReadmeDetails): string =>
   link === null
     ? ''
     : `\n${t`## Edit this configuration`}\n\n${t`[Open this configuration in the wizard](${link})`}\n`
 
 /**
- * Adds notes about secrets and the share link to the README of a bundle. Other files are returned unchanged.
+ * Adds sections about the secrets and the share link to the README of a bundle. Other files are returned
+ * unchanged.
  */
-export function finishReadme(file: TargetFile, notes: ReadmeNotes): TargetFile {
+export function finishReadme(file: TargetFile, details: ReadmeDetails): TargetFile {
   if (file.language !== 'markdown') return file
-  const extraSections = formatSecretsSection(notes) + formatLinkSection(notes)
+  const extraSections = formatSecretsSection(details) + formatLinkSection(details)
   return extraSections === '' ? file : { ...file, text: file.text + extraSections }
 }
 
 /**
- * Matches the header that an earlier export wrote into a values file, in any language: a sentence that ends
- * with our name, one that ends with a colon, and one of our links on the next line.
+ * Matches the two lines that `withShareLink` writes, in any language. The first is like `# Made with vCluster
+ * Wizard. Open this configuration again:`, and the second like `# https://example.com/#1.abc`.
  */
-const earlierLinkHeader =
+const linkHeaderPattern =
   /^# [^\r\n]{0,50}\bvCluster Wizard\. [^\r\n]{1,100}:\r?\n# https?:\S+#\d+\.[\w-]+\r?\n/
 const byteOrderMark = '\ufeff'
 
@@ -65,7 +65,7 @@ export function withShareLink(file: TargetFile, link: string | null): TargetFile
   if (link === null || file.language === 'markdown' || file.language === 'text') return file
   const prefix = file.text.startsWith(byteOrderMark) ? byteOrderMark : ''
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-  const body = file.text.slice(prefix.length).replace(earlierLinkHeader, '')
+  const body = file.text.slice(prefix.length).replace(linkHeaderPattern, '')
   const headerText = t`Made with vCluster Wizard. Open this configuration again:`
   return { ...file, text: `${prefix}# ${headerText}${lineBreak}# ${link}${lineBreak}${body}` }
 }
@@ -74,12 +74,12 @@ export function withShareLink(file: TargetFile, link: string | null): TargetFile
  * Builds the README for the files of several virtual clusters. It goes into their folder, because the
  * repository has its own README.
  */
-export function buildFleetReadme(tool: string, notes: readonly string[]): TargetFile {
+export function buildFleetReadme(installerTitle: string, extraParagraphs: readonly string[]): TargetFile {
   const paragraphs = [
     `# ${t`Virtual clusters`}`,
-    t`${tool} installs one virtual cluster for each entry in the folder clusters. All share values.yaml; the version and the exceptions of each are in its own file.`,
+    t`${installerTitle} installs one virtual cluster for each entry in the folder clusters. All share values.yaml; the version and the exceptions of each are in its own file.`,
     t`To change one or all, open this folder in the vCluster Wizard: it gives you a patch and the steps. Its Runbook page explains backups, restores and alerts.`,
-    ...notes,
+    ...extraParagraphs,
   ]
   return { name: 'vclusters/README.md', text: `${paragraphs.join('\n\n')}\n`, language: 'markdown' }
 }

@@ -1,5 +1,6 @@
 import {
   buildFleetInstallSteps,
+  type FleetOutput,
   placeholderRelease,
   insertPlaceholderReleaseName,
   writeFleet,
@@ -25,7 +26,8 @@ import { buildFleetReadme, withShareLink } from './file-notes.ts'
 import type { Fleet } from '../../core/config.ts'
 
 // Builds the install guide for one virtual cluster or for a fleet: the files for an installer such as Helm or
-// Flux (the "target"), and the steps to apply them.
+// Flux, and the steps to apply them. A fleet is a group of virtual clusters with shared values: either a list
+// of names, or one for each pull request.
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -33,111 +35,152 @@ export interface InstallGuide {
   readonly files: readonly TargetFile[]
   readonly steps: readonly InstallStep[]
   readonly notes: readonly string[]
-  /** The reason why the values are in a file and not in the command; null if there is none. */
+  /** Why the values are in a file and not in the command; null if no such reason applies. */
   readonly inFile: ValuesDelivery['inFile']
-  /** The reason why there are no files, if there are none. */
+  /** Why there are no files, if there are none. */
   readonly problem: string | null
 }
 
-export const buildEmptyGuide = (problem: string | null): InstallGuide => ({
-  files: [],
-  steps: [],
-  notes: [],
-  inFile: null,
-  problem,
-})
+export function buildFilesOnlyGuide(files: readonly TargetFile[]): InstallGuide {
+  return { files, steps: [], notes: [], inFile: null, problem: null }
+}
 
-/** Builds the files and steps for a fleet: several named virtual clusters, or one for each pull request. */
+/** Builds a guide that only says why the files cannot be written. */
+export function buildFailedGuide(problem: string): InstallGuide {
+  return { ...buildFilesOnlyGuide([]), problem }
+}
+
+/**
+ * Builds the files and steps for one virtual cluster. A running one gets no steps here, because its upgrade
+ * plan has them.
+ */
+export function buildSingleClusterGuide(
+  request: DeliveryRequest,
+  fileInput: DownloadInput,
+  { hasSecrets }: { readonly hasSecrets: boolean },
+): InstallGuide {
+  const { config, catalog, view, shell } = request
+  const result = buildTargetFiles(request.target, fileInput)
+  if (!result.ok) return buildFailedGuide(result.message)
+  // Shell scripts are left out, because the steps show the commands.
+  const files = result.files
+    .filter(({ language }) => language !== 'shell')
+    .map((file) => withShareLink(file, request.link))
+  const guideWithoutSteps = { ...buildFilesOnlyGuide(files), notes: result.notes }
+  const isRunning = Boolean(config.cluster.previous)
+  if (isRunning) return guideWithoutSteps
+
+  const installer = getTarget(request.target)
+  const hasSecretsInMainFiles = hasSecrets && !hasSplitOffSecrets(fileInput, files)
+  const stepInput = {
+    ...view,
+    config,
+    chart: catalog,
+    files: listFilesToInstall(files),
+    hasSecrets: hasSecretsInMainFiles,
+    setUps,
+  }
+  if (!installer.valuesSource)
+    return { ...guideWithoutSteps, steps: buildInstallSteps(installer, stepInput, shell) }
+
+  // This installer is a command, which gets the values either directly or from a file.
+  const valuesDelivery = chooseValuesDelivery(
+    installer.valuesSource,
+    buildDownloadValues(fileInput),
+    hasSecrets,
+  )
+  const steps = buildInstallSteps(installer, { ...stepInput, delivery: valuesDelivery }, shell)
+  return { ...guideWithoutSteps, steps, inFile: valuesDelivery.inFile }
+}
+
+/**
+ * Checks whether the secrets were moved into the folder that Git ignores, while other files remain outside
+ * it. With some installers, all files move there instead.
+ */
+function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly TargetFile[]): boolean {
+  const areSecretsMoved = fileInput.secrets !== null
+  return areSecretsMoved && files.some(({ name }) => !isPrivateFile(name))
+}
+
+/**
+ * Lists the file names for the install commands. If all files are in the folder that Git ignores, an earlier
+ * step changes into that folder, so its prefix is removed.
+ */
+function listFilesToInstall(files: readonly TargetFile[]): readonly string[] {
+  // The `.gitignore` of that folder is plain text, and is not installed.
+  const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
+  return names.every(isPrivateFile) ? names.map((name) => name.replace(`${privateFolder}/`, '')) : names
+}
+
+/** Builds the files and steps for a fleet. */
 export function buildFleetGuide(
   fleet: Fleet,
-  { target, shell }: DeliveryRequest,
+  request: DeliveryRequest,
   { config, catalog, view, secrets }: DownloadInput,
-  chart: BoundChart,
+  operations: BoundChart,
 ): InstallGuide {
-  // `probe` is a stand-in name and namespace. It reveals the values that depend on the name of a virtual
-  // cluster.
-  const probeConfig = chart.perform(config, { type: 'edit', patch: { release: placeholderRelease } })
-  const output = writeFleet(getFleetSupport(target), {
+  // Renaming the release to a made-up name reveals the values that depend on the name, and therefore differ
+  // between the virtual clusters.
+  const placeholderConfig = operations.perform(config, {
+    type: 'edit',
+    patch: { release: placeholderRelease },
+  })
+  const valuesWithPlaceholderName = operations.derive(placeholderConfig).minimalOverrides
+  const outputOrProblem = writeFleet(getFleetSupport(request.target), {
     fleet,
     config,
     catalog,
     text: view.valuesYaml,
-    probed: chart.derive(probeConfig).minimalOverrides,
+    probed: valuesWithPlaceholderName,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
-  // A string is the reason why the files cannot be written.
-  if (typeof output === 'string') return buildEmptyGuide(output)
+  if (typeof outputOrProblem === 'string') return buildFailedGuide(outputOrProblem)
 
-  // Build the steps for one member of the fleet, which has the stand-in name.
-  const memberConfig = { ...probeConfig, overrides: insertPlaceholderReleaseName(probeConfig.overrides) }
-  const installInput = {
-    ...chart.derive(memberConfig),
+  const output = outputOrProblem
+  const memberSteps = buildMemberSteps(fleet, { ...request, config: placeholderConfig, catalog }, operations)
+  return {
+    ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),
+    steps: buildFleetInstallSteps(fleet, output, memberSteps, request.shell),
+    notes: output.notes,
+  }
+}
+
+/** A fleet with a list of names also gets a README. */
+function listFleetFiles(fleet: Fleet, output: FleetOutput, request: DeliveryRequest): readonly TargetFile[] {
+  if (fleet.kind !== 'several') return output.files
+  return [...output.files, buildFleetReadme(getTarget(request.target).title, output.notes)]
+}
+
+/**
+ * Builds the install steps for one member of a fleet, from a request whose config has the made-up release
+ * name.
+ */
+function buildMemberSteps(
+  fleet: Fleet,
+  request: DeliveryRequest,
+  operations: BoundChart,
+): readonly InstallStep[] {
+  const { config, catalog, shell } = request
+  // The user may also have typed `each-vcluster` for the name. It is replaced by the made-up name too.
+  const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
+  const mayOverwriteExistingRelease =
+    fleet.kind === 'several' && !getFleetSupport(request.target)?.failsIfReleaseExists
+  const stepInput = {
+    ...operations.derive(memberConfig),
     config: memberConfig,
     chart: catalog,
     files: ['values.yaml'],
     hasSecrets: false,
     setUps,
-    isOneOfSeveral: fleet.kind === 'several' && !getFleetSupport(target)?.failsIfReleaseExists,
+    isOneOfSeveral: mayOverwriteExistingRelease,
   }
-  // The steps before and after the installation are the same for all tools, so Helm's are used. Only the
-  // steps for the tool's `deployInto` differ.
-  const commonSteps = [
-    ...buildInstallSteps(getTarget('helm'), installInput, shell),
-    ...buildDeployIntoSteps(getTarget(target).writeWorkloadDeployment, installInput, shell),
-  ]
-  const files = [
-    ...output.files,
-    ...(fleet.kind === 'several' ? [buildFleetReadme(getTarget(target).title, output.notes)] : []),
-  ]
-  return {
-    ...buildEmptyGuide(null),
-    ...output,
-    files,
-    steps: buildFleetInstallSteps(fleet, output, commonSteps, shell),
-  }
-}
-
-/**
- * Builds the files and steps for one virtual cluster. A running one (`cluster.previous`) gets no steps here,
- * because its upgrade plan has them.
- */
-export function buildSingleClusterGuide(
-  { config, catalog, view, target, shell, link }: DeliveryRequest,
-  input: DownloadInput,
-  hasSecrets: boolean,
-): InstallGuide {
-  const result = buildTargetFiles(target, input)
-  if (!result.ok) return buildEmptyGuide(result.message)
-  // Shell scripts are left out, because the steps show the commands.
-  const files = result.files
-    .filter(({ language }) => language !== 'shell')
-    .map((file) => withShareLink(file, link))
-  const guide = { ...buildEmptyGuide(null), files, notes: result.notes }
-  if (config.cluster.previous) return guide
-  const { valuesSource } = getTarget(target)
-  const delivery = valuesSource && chooseValuesDelivery(valuesSource, buildDownloadValues(input), hasSecrets)
-  const hasSeparateSecretFiles = input.secrets !== null && files.some(({ name }) => !isPrivateFile(name))
-  const installInput = {
-    ...view,
-    config,
-    chart: catalog,
-    files: listFilesToInstall(files),
-    hasSecrets: hasSecrets && !hasSeparateSecretFiles,
-    setUps,
-    ...(delivery && { delivery }),
-  }
-  return {
-    ...guide,
-    steps: buildInstallSteps(getTarget(target), installInput, shell),
-    inFile: delivery?.inFile ?? null,
-  }
-}
-
-/**
- * Lists the file names for the install commands. If all files are in the private folder, an earlier step
- * changes into that folder, so its prefix is removed.
- */
-function listFilesToInstall(files: readonly TargetFile[]): readonly string[] {
-  const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
-  return names.every(isPrivateFile) ? names.map((name) => name.replace(`${privateFolder}/`, '')) : names
+  // The steps before and after the installation are the same for all installers, so Helm's are used.
+  const commonSteps = buildInstallSteps(getTarget('helm'), stepInput, shell)
+  // Only the steps that deploy workloads into the virtual cluster depend on the installer.
+  const workloadSteps = buildDeployIntoSteps(
+    getTarget(request.target).writeWorkloadDeployment,
+    stepInput,
+    shell,
+  )
+  return [...commonSteps, ...workloadSteps]
 }

@@ -4,38 +4,38 @@ import type { Action } from '../actions/action.ts'
 import type { SecretChoice } from './secrets.ts'
 import type { Config } from '../../core/config.ts'
 
-// The input of `deliver`, which computes the files and install steps that the user copies or downloads.
+// The two arguments of `buildDelivery`, which computes the files and install steps that the user copies or
+// downloads.
 
 /** What the user asks for. */
 export type DeliveryKind =
-  /** The files and steps for the selected tool. */
+  /** The files and steps for the selected installer. */
   | 'tool'
   /** The values file as it is in the editor, valid or not. */
   | 'text'
   /** All rendered objects in one file. */
   | 'manifests'
-  /** The files for all tools. */
+  /** The files for all installers. */
   | 'everything'
 
-/** The input of `deliver`. The number of virtual clusters comes from `config.cluster.fleet`. */
+/** What to build, and from which config. The number of virtual clusters comes from `config.cluster.fleet`. */
 export interface DeliveryRequest {
   readonly config: Config
   readonly catalog: Catalog
   readonly view: DerivedView
-  /** What the user asks for. */
   readonly parcel: DeliveryKind
-  /** The selected tool, such as Helm or Flux. */
+  /** The selected installer, such as Helm or Flux. */
   readonly target: TargetId
   readonly shell: Shell
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
   readonly ociChart: string
   /** The share link, which is added to the files as a comment; null for none. */
   readonly link: string | null
-  /** The user's choices about secrets, by `Delivery.question`. */
+  /** How the user has chosen to handle secrets, for each set of secrets that they were asked about. */
   readonly answers: Readonly<Record<string, SecretChoice>>
 }
 
-/** The functions that compute the view of a config and apply an action to it, bound to the loaded chart. */
+/** The operations on a config that need the loaded charts, which the caller has. */
 export interface BoundChart {
   readonly derive: (config: Config) => DerivedView
   readonly perform: (config: Config, action: Action) => Config

@@ -20,71 +20,99 @@ import { buildSecretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy.ts'
 import type { Config } from '../../core/config.ts'
 
+// Moves passwords out of the values: an environment variable with a password reads it from a Kubernetes
+// Secret instead, so that all files can be committed to Git.
+
 /** An environment variable whose value contains a password. */
 interface PasswordVariable {
   readonly name: string
-  readonly value: string
-  /** The path of its `value`, which ends like `…, 'env', '0', 'value'`. */
-  readonly path: Path
+  /** The path of the list of variables that it is in, such as `controlPlane.statefulSet.env`. */
+  readonly listPath: Path
+  readonly listIndex: number
+  readonly isForEtcd: boolean
 }
 
+/** Matches `HTTP_PROXY` and `HTTPS_PROXY`, also in lower case. */
+const proxyNamePattern = /^https?_proxy$/i
+
+/** Matches the login `user:password` in `http://user:password@proxy`. */
+const proxyLoginPattern = /^(?:\w+:\/\/)?(?<login>.*)@/
+
 /**
- * Replaces the passwords in environment variables and in the proxy URL with references to Secrets, so that
- * all files can be committed. Returns null if the tool is not a GitOps tool, if there is no such password, or
- * if the Secret cannot be created first, as for pull requests.
+ * Returns the overrides in which the passwords in environment variables and proxy URLs are replaced by
+ * references to Secrets. Returns null if the installer is not a GitOps tool, if there is no such password, or
+ * if the Secret cannot be created first.
  */
 export function withSecretReferences(config: Config): JsonObject | null {
-  if (!isGitOps(resolveInstaller(config)) || getActiveFleet(config.cluster)?.kind === 'pull-requests')
-    return null
-  // Redacting the values lists the paths of their secrets as `omitted`.
-  const variables = redact(config.overrides, config.notSecret).redactedSecrets.flatMap(({ path }) => {
-    const name = findEnvVariableName(config.overrides, path)
-    const value = toTextOrFallback(getAtPath(config.overrides, path), '')
-    // Kubernetes does not expand `$(NAME)` in the value from a Secret.
-    const isLiteralValue = path.at(-1) === 'value' && !value.includes('$(')
-    return name !== null && isLiteralValue && path[0] === 'controlPlane' ? [{ name, value, path }] : []
-  })
+  if (!isGitOps(resolveInstaller(config))) return null
+  // A virtual cluster for each pull request is created automatically, before the user could create its
+  // Secret.
+  const isCreatedForPullRequests = getActiveFleet(config.cluster)?.kind === 'pull-requests'
+  if (isCreatedForPullRequests) return null
+  const variables = findPasswordVariables(config)
   if (variables.length === 0) return null
-  const proxies = findProxiesWithSharedLogin(config.overrides, variables)
-  const overrides = variables
-    .filter((variable) => !proxies.includes(variable))
-    .reduce(withReference, config.overrides)
-  return proxies.length > 0
-    ? withLoginSecret(apply(config, { overrides }), passwordSecrets.proxy).overrides
-    : overrides
+
+  // A proxy URL can stay in the values if only its login moves. That needs the same login in all proxy URLs,
+  // because `withLoginSecret` gives one login to all of them.
+  const proxyVariables = hasSingleProxyLogin(config.overrides) ? variables.filter(isControlPlaneProxy) : []
+  const otherVariables = variables.filter((variable) => !proxyVariables.includes(variable))
+  const overrides = otherVariables.reduce(replaceWithReference, config.overrides)
+  if (proxyVariables.length === 0) return overrides
+  const proxySecretName = passwordSecrets.proxy
+  return withLoginSecret(apply(config, { overrides }), proxySecretName).overrides
 }
 
-const isProxyVariable = (name: string): boolean => /^https?_proxy$/i.test(name)
-
 /**
- * Returns the proxy URLs of the control plane, which stay in the values without their login. Returns none
- * unless all proxies have the same login, because `withLoginSecret` gives it to all of them.
+ * Finds the variables below `controlPlane`, including those of etcd, whose value could come from a Secret.
  */
-function findProxiesWithSharedLogin(
-  values: JsonObject,
-  variables: readonly PasswordVariable[],
-): readonly PasswordVariable[] {
-  const proxies = variables.filter(
-    ({ name, path }) => isProxyVariable(name) && isSameJson(path.slice(0, -2), controlPlaneEnvPath),
-  )
-  const urls = listControlPlaneVariables(values).flatMap(({ name, value }) =>
-    isProxyVariable(name) && value ? [value] : [],
-  )
-  // The login is the `user:password` of `http://user:password@proxy`.
-  const logins = new Set(urls.map((url) => /^(?:\w+:\/\/)?(.*)@/.exec(url)?.[1]))
-  return logins.size === 1 ? proxies : []
+function findPasswordVariables({
+  overrides,
+  notSecret: valuesMarkedNotSecret,
+}: Config): readonly PasswordVariable[] {
+  const variables: PasswordVariable[] = []
+  for (const { path } of redact(overrides, valuesMarkedNotSecret).redactedSecrets) {
+    const name = findEnvVariableName(overrides, path)
+    if (name === null || path[0] !== 'controlPlane') continue
+    // The path ends like `env.0.value`.
+    const listPath = path.slice(0, -2)
+    const [listIndex, property] = path.slice(-2)
+    // Kubernetes does not expand `$(NAME)` in a value from a Secret.
+    const usesOtherVariable = toTextOrFallback(getAtPath(overrides, path), '').includes('$(')
+    if (property !== 'value' || usesOtherVariable) continue
+    variables.push({ name, listPath, listIndex: Number(listIndex), isForEtcd: path.includes('etcd') })
+  }
+  return variables
+}
+
+function isControlPlaneProxy({ name, listPath }: PasswordVariable): boolean {
+  return proxyNamePattern.test(name) && isSameJson(listPath, controlPlaneEnvPath)
+}
+
+/** Checks whether the control plane has proxy URLs, and all of them have the same login. */
+function hasSingleProxyLogin(values: JsonObject): boolean {
+  const logins = new Set<string | undefined>()
+  for (const { name, value } of listControlPlaneVariables(values)) {
+    if (proxyNamePattern.test(name) && value) logins.add(proxyLoginPattern.exec(value)?.groups?.['login'])
+  }
+  return logins.size === 1
 }
 
 /**
  * Makes a variable read its value from a Secret, under the variable's name. For an extra container, whose
  * value may differ, the key starts with the container's name: `exporter.DB_PASSWORD`.
  */
-function withReference(values: JsonObject, { name, path }: PasswordVariable): JsonObject {
-  const listPath = path.slice(0, -2)
-  const variableIndex = Number(path.at(-2))
+function replaceWithReference(
+  values: JsonObject,
+  { name, listPath, listIndex, isForEtcd }: PasswordVariable,
+): JsonObject {
   const containerPath = listPath.slice(0, -1)
   const containerName = toTextOrFallback(getAtPath(values, [...containerPath, 'name']), '')
-  const secretName = passwordSecrets[path.includes('etcd') ? 'etcd' : 'controlPlane']
-  const reference = buildSecretVariable(name, secretName, containerName ? `${containerName}.${name}` : name)
-  return setAtPath(values, listPath, asList(getAtPath(values, listPath)).with(variableIndex, reference))
+  const secretName = isForEtcd ? passwordSecrets.etcd : passwordSecrets.controlPlane
+  const secretKey = containerName ? `${containerName}.${name}` : name
+  const oldList = asList(getAtPath(values, listPath))
+  return setAtPath(
+    values,
+    listPath,
+    oldList.with(listIndex, buildSecretVariable(name, secretName, secretKey)),
+  )
 }

@@ -17,7 +17,7 @@ test.each([
   'a: 1\n# -----BEGIN PRIVATE KEY-----\n# s3cr3t\n# s3cr3t\n# -----END PRIVATE KEY-----\nb: 2\n',
 ])('leaves out the secret in a comment: %j', (text) => {
   const { files, choices } = saved(text)
-  expect(choices).toEqual(['hidden', 'included'])
+  expect(choices).toEqual(['placeholders', 'included'])
   expect(files[0]?.text).not.toContain('s3cr3t')
   expect(parse(files[0]?.text ?? '')).toEqual(parse(text))
 })

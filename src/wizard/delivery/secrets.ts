@@ -11,54 +11,67 @@ import type { Config } from '../../core/config.ts'
 // Finds the passwords and other secrets in a config, and decides which ways of handling them the user is
 // offered before downloading files.
 
-/** `apart`: in files that Git ignores. `hidden`: replaced by placeholders. `included`: left in place. */
-export type SecretChoice = 'apart' | 'hidden' | 'included'
+/** How the downloaded files handle secrets. The separate files are ignored by Git. */
+export type SecretChoice = 'separateFiles' | 'placeholders' | 'included'
 
 /** The secrets of a config. */
 export interface FoundSecrets {
   readonly inValues: readonly RedactedSecret[]
   /** Whether a secret is in a YAML comment, or in editor text that cannot be parsed. */
   readonly isInText: boolean
-  /** The config with placeholders. */
+  /** The config with placeholders instead of the secrets. */
   readonly redacted: Config
 }
 
-export function findSecrets(
-  config: Config,
-  view: Pick<DerivedView, 'minimalOverrides' | 'valuesYaml'>,
-): FoundSecrets {
+type ValuesView = Pick<DerivedView, 'minimalOverrides' | 'valuesYaml'>
+
+export function findSecrets(config: Config, view: ValuesView): FoundSecrets {
   const redactedConfig = redactConfig({ ...config, text: view.valuesYaml }).config
-  // Write the redacted values into both texts, so that any remaining difference is in the comments.
-  const [originalText, redactedText] = [view.valuesYaml, redactedConfig.text].map((text) =>
-    writeOverridesIntoText(text, redactedConfig.overrides),
-  )
+  const isInComments = hasSecretInComments(view.valuesYaml, redactedConfig)
+  const isInInvalidText = redactedConfig.invalidText !== config.invalidText
+  const valuesMarkedNotSecret = config.notSecret
   return {
-    inValues: redact(view.minimalOverrides, config.notSecret).redactedSecrets,
-    isInText: originalText !== redactedText || redactedConfig.invalidText !== config.invalidText,
+    inValues: redact(view.minimalOverrides, valuesMarkedNotSecret).redactedSecrets,
+    isInText: isInComments || isInInvalidText,
     redacted: redactedConfig,
   }
 }
 
-/** Checks whether the install steps for a tool (`target`) commit its files to Git. */
-export const isCommittedToGit = (config: Config, target: TargetId): boolean =>
-  getActiveFleet(config.cluster) !== null || getTarget(target).commitEffect !== null
+/** Checks whether redacting a values file changes more than its values, which leaves only its comments. */
+function hasSecretInComments(valuesYaml: string, redactedConfig: Config): boolean {
+  const textWithOriginalComments = writeOverridesIntoText(valuesYaml, redactedConfig.overrides)
+  const textWithRedactedComments = writeOverridesIntoText(redactedConfig.text, redactedConfig.overrides)
+  return textWithOriginalComments !== textWithRedactedComments
+}
 
 /**
- * Lists the choices that lead to a working installation, the default first. Returns none if there are no
- * secrets.
+ * Checks whether the install steps commit the files to Git. They always do for a fleet (several virtual
+ * clusters with shared values), and otherwise it depends on the installer.
+ */
+export function isCommittedToGit(config: Config, installerId: TargetId): boolean {
+  const isFleet = getActiveFleet(config.cluster) !== null
+  return isFleet || getTarget(installerId).commitEffect !== null
+}
+
+/**
+ * Lists the ways to handle secrets that lead to a working installation, the default first. Returns none if
+ * there are no secrets.
  */
 export function listSecretChoices(
   config: Config,
-  target: TargetId,
+  installerId: TargetId,
   foundSecrets: FoundSecrets,
 ): readonly SecretChoice[] {
-  const { previous: runningRelease } = config.cluster
-  if (foundSecrets.inValues.length === 0) return foundSecrets.isInText ? ['hidden', 'included'] : []
-  // Upgrade plans, Standalone and Docker read a single file that is never committed, so separate secret files
-  // are not offered.
+  if (foundSecrets.inValues.length === 0) return foundSecrets.isInText ? ['placeholders', 'included'] : []
+
+  // Standalone, Docker and the commands that upgrade a running release read a single file that is never
+  // committed, so separate files are not offered.
   const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
-  const hasUpgradePlan = runningRelease && !isCommittedToGit(config, target)
-  if (isStandaloneOrDocker || hasUpgradePlan) return ['included', 'hidden']
-  // If the tool encodes the values, the user could not fill in placeholders.
-  return getTarget(target).encodesValues ? ['apart', 'included'] : ['apart', 'hidden', 'included']
+  const isRunning = Boolean(config.cluster.previous)
+  const isUpgradeWithoutGit = isRunning && !isCommittedToGit(config, installerId)
+  if (isStandaloneOrDocker || isUpgradeWithoutGit) return ['included', 'placeholders']
+
+  // If the installer encodes the values, the user could not fill in placeholders.
+  if (getTarget(installerId).encodesValues) return ['separateFiles', 'included']
+  return ['separateFiles', 'placeholders', 'included']
 }

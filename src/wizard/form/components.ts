@@ -14,7 +14,7 @@ import type { QuestionEntry, ConfigCondition, Lens } from './step.ts'
 /** Components with their own pods. */
 export type PodComponentId = 'controlPlane' | 'etcd' | 'coredns'
 
-/** The dotted path of the workload of each component. */
+/** The dotted path of the section with the StatefulSet or Deployment settings of each component. */
 export const workloadPaths: Readonly<Record<PodComponentId, string>> = {
   controlPlane: 'controlPlane.statefulSet',
   etcd: 'controlPlane.backingStore.etcd.deploy.statefulSet',
@@ -22,8 +22,8 @@ export const workloadPaths: Readonly<Record<PodComponentId, string>> = {
 }
 
 /**
- * The questions that keep the pods of each component on different nodes. `choice` is the ID of the question,
- * and `app` the label that selects the pods.
+ * The questions that keep the pods of each component on different nodes. `app` is the label that selects the
+ * pods.
  */
 export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineAntiAffinityQuestion({
@@ -62,15 +62,14 @@ export function countComponentReplicas(effective: JsonObject, component: PodComp
 
 /** Describes how the pods of a component are spread across nodes, such as "one per node". */
 export function describeNodeSpread(effective: JsonObject, component: 'controlPlane' | 'etcd'): string {
-  const app = component === 'etcd' ? 'vcluster-etcd' : 'vcluster'
-  const answer = readAntiAffinityAnswer(
-    getDottedValue(effective, `${workloadPaths[component]}.scheduling.affinity`),
-    app,
-  )
-  if (answer === 'always') return t`one per node`
+  const appLabel = component === 'etcd' ? 'vcluster-etcd' : 'vcluster'
+  const affinity = getDottedValue(effective, `${workloadPaths[component]}.scheduling.affinity`)
+  const answer = readAntiAffinityAnswer(affinity, appLabel)
   // Null means that the affinity matches none of the question's answers.
+  if (answer === null) return t`custom rules`
+  if (answer === 'always') return t`one per node`
   if (answer === 'if-possible') return t`one per node if possible`
-  return answer === null ? t`custom rules` : t`any node`
+  return t`any node`
 }
 
 const isDataVolume = (volume: Json): boolean => asMap(volume)['name'] === 'data'
@@ -83,7 +82,8 @@ export const existingClaimLens: Lens = {
   partName: 'claim',
   type: 'string',
   read: (volumes) => {
-    const name = getAtPath(asList(volumes).find(isDataVolume) ?? null, ['persistentVolumeClaim', 'claimName'])
+    const dataVolume = asList(volumes).find(isDataVolume) ?? null
+    const name = getAtPath(dataVolume, ['persistentVolumeClaim', 'claimName'])
     return typeof name === 'string' ? name : undefined
   },
   write: (volumes, name) => {

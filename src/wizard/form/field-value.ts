@@ -1,55 +1,73 @@
-import { type ChartSetting, getAtPath, type Json, toSetOrUnsetEdit } from '../../core/index.ts'
-import type { FormState, FieldEntry } from './step.ts'
+import { type ChartSetting, getAtPath, type Json, type Path, toSetOrUnsetEdit } from '../../core/index.ts'
+import type { FormState, FieldEntry, Lens } from './step.ts'
 import type { Edit } from '../../core/config.ts'
 
-// Reads and writes the value of a form field. Most fields edit a whole setting. A field with a `lens` edits
-// one part of a map or list, and a field with `mirrors` writes its value to further settings too.
+// Reads the value of a form field, and turns a new value into edits. Most fields edit a whole setting. A
+// field with a lens edits one part of a map or list, such as one flag. A field may also have mirrors, which
+// are further settings that get the same value.
 
+/** How a field is connected to the values, apart from its own path. */
 type FieldBinding = Pick<FieldEntry, 'lens' | 'listMirroredPaths'>
+
+/** Returns the value of a field, or undefined if it is not set. */
+export function readField({ lens }: FieldBinding, setting: ChartSetting, state: FormState): Json | undefined {
+  if (lens) return lens.read(readWholeSetting(setting, state))
+  // The minimal overrides leave out values that equal the chart default, so such a value counts as not set.
+  return getAtPath(state.view.minimalOverrides, setting.path)
+}
+
+/** Returns the edits that give a field and its mirrors a new value. The value undefined resets them. */
+export function writeField(
+  field: FieldBinding,
+  setting: ChartSetting,
+  state: FormState,
+  value: Json | undefined,
+): readonly Edit[] {
+  const { lens, listMirroredPaths } = field
+  const paths = [setting.path, ...listMirrorPaths(field, state)]
+  if (!lens) return paths.map((path) => buildEdit(path, value))
+  // The mirrors may differ in their other parts, so the lens is applied to each of them separately.
+  if (listMirroredPaths) return paths.map((path) => buildLensEdit(path, lens, state, value))
+  const newSetting = lens.write(readWholeSetting(setting, state), value)
+  return [buildEdit(setting.path, newSetting)]
+}
+
+/**
+ * Returns the edits that write a value through the lens of a field into its setting and its mirrors. Without
+ * a lens, the edits reset them.
+ */
+export function writeLensValue(
+  field: FieldBinding & Pick<FieldEntry, 'path'>,
+  state: FormState,
+  value: Json | undefined,
+): readonly Edit[] {
+  const { lens } = field
+  const paths = [field.path.split('.'), ...listMirrorPaths(field, state)]
+  return paths.map((path) => (lens ? buildLensEdit(path, lens, state, value) : buildEdit(path, undefined)))
+}
 
 /**
  * Returns the setting that a lens works on. Helm merges a map with its default but replaces a list, so a map
  * is read from the user's overrides, and a list from the effective values.
  */
-const readWholeSetting = ({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined =>
-  getAtPath(type === 'object' ? config.overrides : view.effective, path)
+function readWholeSetting({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined {
+  return getAtPath(type === 'object' ? config.overrides : view.effective, path)
+}
 
-/**
- * Returns the value of a field, or undefined if it is not set. `view.minimal` holds the values that differ
- * from the chart defaults.
- */
-export const readField = (
-  { lens }: FieldBinding,
-  setting: ChartSetting,
-  input: FormState,
-): Json | undefined =>
-  lens ? lens.read(readWholeSetting(setting, input)) : getAtPath(input.view.minimalOverrides, setting.path)
-
-/** Returns the edits that give a field and its mirrors a new value. The value undefined resets them. */
-export function writeField(
-  { lens, listMirroredPaths }: FieldBinding,
-  setting: ChartSetting,
-  input: FormState,
-  value: Json | undefined,
-): readonly Edit[] {
-  if (lens && listMirroredPaths)
-    return writeLensValue({ path: setting.path.join('.'), lens, listMirroredPaths }, input, value)
-  const newValue = lens ? lens.write(readWholeSetting(setting, input), value) : value
-  const mirrorPaths = (listMirroredPaths?.(input.config, input.view) ?? []).map((path) => path.split('.'))
-  return [setting.path, ...mirrorPaths].map((path) => toSetOrUnsetEdit({ path, after: newValue }))
+function listMirrorPaths({ listMirroredPaths }: FieldBinding, { config, view }: FormState): readonly Path[] {
+  const dottedPaths = listMirroredPaths?.(config, view) ?? []
+  return dottedPaths.map((dottedPath) => dottedPath.split('.'))
 }
 
 /**
- * Returns the edits that write a value through a lens into a setting and its mirrors. Each of them keeps the
- * rest of its own value.
+ * Builds the edit that changes the lens's part of the user's override at `path`, and keeps the rest of that
+ * override.
  */
-export const writeLensValue = (
-  { path, lens, listMirroredPaths }: FieldBinding & Pick<FieldEntry, 'path'>,
-  { config, view }: FormState,
-  value: Json | undefined,
-): readonly Edit[] =>
-  [path, ...(listMirroredPaths?.(config, view) ?? [])]
-    .map((dottedPath) => dottedPath.split('.'))
-    .map((keys) =>
-      toSetOrUnsetEdit({ path: keys, after: lens?.write(getAtPath(config.overrides, keys), value) }),
-    )
+function buildLensEdit(path: Path, lens: Lens, { config }: FormState, value: Json | undefined): Edit {
+  const oldOverride = getAtPath(config.overrides, path)
+  return buildEdit(path, lens.write(oldOverride, value))
+}
+
+function buildEdit(path: Path, newValue: Json | undefined): Edit {
+  return toSetOrUnsetEdit({ path, after: newValue })
+}

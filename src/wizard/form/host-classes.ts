@@ -20,35 +20,37 @@ const diskDescriptions: Readonly<Record<NonNullable<HostStorageClass['disk']>, (
   'net-file': () => t`File share: unsuitable for etcd.`,
   object: () => t`Object storage: unsuitable for etcd.`,
 }
-const unsuitableDisks: readonly HostStorageClass['disk'][] = ['hdd', 'net-file', 'object']
+const disksUnsuitableForEtcd: readonly HostStorageClass['disk'][] = ['hdd', 'net-file', 'object']
 
 function describeStorageClass({ name, disk, isDefault }: HostStorageClass): Suggestion {
   const diskDescription = disk === null ? '' : diskDescriptions[disk]()
   const note = isDefault ? t`Default class. ${diskDescription}`.trim() : diskDescription
-  return { value: name, note, ...(unsuitableDisks.includes(disk) && { isDiscouraged: true }) }
+  const suggestion = { value: name, note }
+  return disksUnsuitableForEtcd.includes(disk) ? { ...suggestion, isDiscouraged: true } : suggestion
 }
 
-const ranks = { best: 0, default: 1, ordinary: 2, unsuitable: 3 }
+const sortPositions = { best: 0, default: 1, ordinary: 2, discouraged: 3 }
 
 /**
  * Suggests the storage classes of the host cluster: the best one first, then the default, and last those that
  * are too slow or do not work.
- * @param isUsable whether the cluster has the driver of a class, and nodes that can attach its disks
+ * @param canProvision whether the cluster has the driver of a class, and nodes that can attach its disks
  */
 export function suggestStorageClasses(
   classes: readonly HostStorageClass[],
-  isUsable: (storageClass: HostStorageClass) => boolean = () => true,
+  canProvision: (storageClass: HostStorageClass) => boolean = () => true,
   bestClassName: string | null = null,
 ): readonly Suggestion[] {
-  const rank = (storageClass: HostStorageClass): number => {
-    if (!isUsable(storageClass) || unsuitableDisks.includes(storageClass.disk)) return ranks.unsuitable
-    if (storageClass.name === bestClassName) return ranks.best
-    return storageClass.isDefault ? ranks.default : ranks.ordinary
+  const getSortPosition = (storageClass: HostStorageClass): number => {
+    const isDiscouraged = !canProvision(storageClass) || disksUnsuitableForEtcd.includes(storageClass.disk)
+    if (isDiscouraged) return sortPositions.discouraged
+    if (storageClass.name === bestClassName) return sortPositions.best
+    return storageClass.isDefault ? sortPositions.default : sortPositions.ordinary
   }
   return classes
-    .toSorted((a, b) => rank(a) - rank(b))
+    .toSorted((a, b) => getSortPosition(a) - getSortPosition(b))
     .map((storageClass) =>
-      isUsable(storageClass)
+      canProvision(storageClass)
         ? describeStorageClass(storageClass)
         : { value: storageClass.name, note: t`Does not work on these nodes.`, isDiscouraged: true },
     )

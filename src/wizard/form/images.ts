@@ -13,10 +13,11 @@ const k8sPath = 'controlPlane.distro.k8s'
 /** Dotted path of the registry for all images. */
 export const defaultImageRegistryPath = 'controlPlane.advanced.defaultImageRegistry'
 
-interface ImageFieldOverrides {
+/** Properties that replace or add to the usual ones of the image fields. */
+interface ImageFieldOptions {
   readonly registry?: Partial<FieldEntry>
   readonly repository?: Partial<FieldEntry>
-  /** Unset if the tag has its field elsewhere. */
+  /** Without this, no field is built for the tag, because it has one elsewhere. */
   readonly tag?: Pick<FieldEntry, 'help' | 'suggestions'>
 }
 
@@ -25,41 +26,55 @@ interface ImageFieldOverrides {
  */
 export function buildImageFields(
   path: string,
-  name: string,
-  overrides: ImageFieldOverrides = {},
+  componentName: string,
+  options: ImageFieldOptions = {},
 ): readonly FieldEntry[] {
-  const registry = { path: `${path}.image.registry`, title: 'Registry', format: 'image-registry' } as const
-  const repository = {
+  const registryField: FieldEntry = {
+    path: `${path}.image.registry`,
+    title: 'Registry',
+    format: 'image-registry',
+    help: `Host that serves the ${componentName} image.`,
+    ...options.registry,
+  }
+  const repositoryField: FieldEntry = {
     path: `${path}.image.repository`,
     title: 'Repository',
     format: 'image-repository',
-  } as const
-  const tag = { path: `${path}.image.tag`, title: 'Tag', format: 'image-tag' } as const
-  return [
-    { ...registry, help: `Host that serves the ${name} image.`, ...overrides.registry },
-    { ...repository, help: `Path of the ${name} image in the registry.`, ...overrides.repository },
-    ...(overrides.tag ? [{ ...tag, ...overrides.tag }] : []),
-    {
-      path: `${path}.imagePullPolicy`,
-      title: 'Pull policy',
-      help: `When a node pulls the ${name} image.`,
-      // If empty, Kubernetes always pulls the tag `latest`, and other tags only if they are missing.
-      options: ['', 'IfNotPresent', 'Always', 'Never'],
-      optionLabels: { '': 'Default' },
-    },
-  ]
+    help: `Path of the ${componentName} image in the registry.`,
+    ...options.repository,
+  }
+  const pullPolicyField: FieldEntry = {
+    path: `${path}.imagePullPolicy`,
+    title: 'Pull policy',
+    help: `When a node pulls the ${componentName} image.`,
+    // If empty, Kubernetes always pulls the tag `latest`, and other tags only if they are missing.
+    options: ['', 'IfNotPresent', 'Always', 'Never'],
+    optionLabels: { '': 'Default' },
+  }
+  if (!options.tag) return [registryField, repositoryField, pullPolicyField]
+  const tagField: FieldEntry = {
+    path: `${path}.image.tag`,
+    title: 'Tag',
+    format: 'image-tag',
+    ...options.tag,
+  }
+  return [registryField, repositoryField, tagField, pullPolicyField]
 }
 
-/** Returns a function that formats the image at `path` as `registry/repository:tag`. */
-const summariseImage =
-  (path: string): Summariser =>
-  (_, { effective }) => {
-    const [registry = '', repository, tag] = ['registry', 'repository', 'tag'].map((key) =>
-      toTextOrFallback(getDottedValue(effective, `${path}.image.${key}`), ''),
-    )
-    const host = toTextOrFallback(getDottedValue(effective, defaultImageRegistryPath), registry)
-    return [[host, repository].filter(Boolean).join('/'), tag].filter(Boolean).join(':')
+/**
+ * Returns a function that formats the image at `path` as `registry/repository:tag`, without the parts that
+ * are empty.
+ */
+function createImageSummariser(path: string): Summariser {
+  return (_, { effective }) => {
+    const readText = (dottedPath: string): string =>
+      toTextOrFallback(getDottedValue(effective, dottedPath), '')
+    const readImagePart = (key: string): string => readText(`${path}.image.${key}`)
+    const registry = readText(defaultImageRegistryPath) || readImagePart('registry')
+    const imageName = [registry, readImagePart('repository')].filter(Boolean).join('/')
+    return [imageName, readImagePart('tag')].filter(Boolean).join(':')
   }
+}
 
 export const vclusterImageFields = buildImageFields(controlPlanePath, 'vCluster', {
   repository: {
@@ -69,17 +84,18 @@ export const vclusterImageFields = buildImageFields(controlPlanePath, 'vCluster'
   tag: { help: 'Leave empty to use the version tested with the chart.' },
 })
 
+/** One row of the form for each image, with a summary and the fields of that image. */
 export const componentImageRows: readonly FormRow[] = [
   {
     title: 'Kubernetes image',
     when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
-    summarise: summariseImage(k8sPath),
+    summarise: createImageSummariser(k8sPath),
     entries: buildImageFields(k8sPath, 'Kubernetes'),
   },
   {
     title: 'etcd image',
     when: hasEtcdPods,
-    summarise: summariseImage(etcdPath),
+    summarise: createImageSummariser(etcdPath),
     entries: buildImageFields(etcdPath, 'etcd', {
       tag: { help: 'Do not downgrade to an earlier minor version.', suggestions: suggestEtcdTags },
     }),

@@ -28,7 +28,11 @@ export const mountRows: RowShape = {
       if (readOnly === undefined || readOnly === false) return rest
       return readOnly === true ? { ...rest, readOnly } : undefined
     },
-    // The select gives the text "true", but Kubernetes needs a boolean.
-    write: (properties) => ('readOnly' in properties ? { ...properties, readOnly: true } : properties),
+    write: (properties) => {
+      // "Writable" leaves the property out. "Read-only" gives the text "true", but Kubernetes needs a
+      // boolean.
+      const isReadOnly = 'readOnly' in properties
+      return isReadOnly ? { ...properties, readOnly: true } : properties
+    },
   },
 }

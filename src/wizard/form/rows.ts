@@ -13,11 +13,12 @@ import { mountRows } from './mount-rows.ts'
 import type { RowColumn, RowShape } from './row-shape.ts'
 import { envVariableRows } from './variable-rows.ts'
 
-// Lists the maps and lists that the form edits as a table of rows, such as labels and tolerations, and the
-// columns of each. `findRowShape` picks the table for a setting.
+// The form edits some maps and lists, such as labels and tolerations, with one row of inputs for each entry.
+// A row shape says which settings are edited that way, and with which columns. `findRowShape` picks the shape
+// for a setting.
 //
-// A table with a `section` stands for a whole section of the values: `read` converts the section to rows, and
-// `write` converts them back. If `read` returns undefined, the section is edited as YAML.
+// A shape with a `sectionConverter` stands for a whole section of the values: `read` converts the section to
+// rows, and `write` converts them back. If `read` returns undefined, the section is edited as YAML.
 
 const keyColumn: RowColumn = { title: () => t`key` }
 const valueColumn: RowColumn = { title: () => t`value`, separator: '=' }
@@ -33,20 +34,31 @@ const copyNameColumn: RowColumn = {
 }
 
 const listObjects = (list: Json | undefined): readonly JsonObject[] => asList(list).filter(isObject)
-const hasOnly = (map: Json | undefined, ...keys: readonly string[]): boolean =>
-  map === undefined || (isObject(map) && Object.keys(map).every((key) => keys.includes(key)))
 
-/** Splits rows into the lists `fromHost` and `toHost`. A row without a direction is from the host. */
-function groupServicesByDirection(rows: Json): JsonObject {
-  const lists = ['fromHost', 'toHost'].map((side) => {
-    const items = listObjects(rows).filter(({ direction = 'fromHost' }) => direction === side)
-    return [side, items.map((item) => unsetAtPath(item, ['direction']))] as const
-  })
-  return Object.fromEntries(lists.filter(([, items]) => items.length > 0))
+/** Checks whether a map has no other keys than the allowed ones. A missing map counts as empty. */
+function hasOnlyKeys(map: Json | undefined, allowedKeys: readonly string[]): boolean {
+  if (map === undefined) return true
+  return isObject(map) && Object.keys(map).every((key) => allowedKeys.includes(key))
 }
 
-/** Shows both lists of replicated Services, to and from the host, in one table. */
-const replicatedServiceRows: RowShape = {
+/**
+ * Splits rows into the lists `fromHost` and `toHost`, and leaves out an empty list. A row without a direction
+ * is from the host.
+ */
+function groupServicesByDirection(rows: Json): JsonObject {
+  const servicesByDirection: Record<string, Json> = {}
+  for (const direction of ['fromHost', 'toHost']) {
+    const matchingRows = listObjects(rows).filter(
+      ({ direction: rowDirection = 'fromHost' }) => rowDirection === direction,
+    )
+    if (matchingRows.length > 0)
+      servicesByDirection[direction] = matchingRows.map((row) => unsetAtPath(row, ['direction']))
+  }
+  return servicesByDirection
+}
+
+/** Shows both lists of replicated Services, to and from the host, as one list of rows. */
+const replicatedServiceShape: RowShape = {
   type: 'array',
   pathPattern: /^networking\.replicateServices$/,
   rowNoun: () => t`Service`,
@@ -65,56 +77,64 @@ const replicatedServiceRows: RowShape = {
     read: (section) => {
       const toHost = listObjects(section['toHost']).map((item) => ({ direction: 'toHost', ...item }))
       const rows = [...listObjects(section['fromHost']), ...toHost]
-      return isSameJson(groupServicesByDirection(rows), section) ? rows : undefined
+      // Rows are used only if writing them back gives the same section.
+      const isLossless = isSameJson(groupServicesByDirection(rows), section)
+      return isLossless ? rows : undefined
     },
     write: groupServicesByDirection,
   },
 }
 
 /**
- * Builds the table for objects that are copied from the host by name. Their sync is on while there is a row.
+ * Builds the shape for objects that are copied from the host by name, below `sync.fromHost.<sectionKey>`.
+ * Their sync is on while there is a row.
  */
-const buildMappingRows = (kind: string, item: () => string, example: string): RowShape => ({
+const buildNameMappingShape = (sectionKey: string, rowNoun: () => string, exampleName: string): RowShape => ({
   type: 'object',
-  pathPattern: new RegExp(`^sync\\.fromHost\\.${kind}$`),
-  rowNoun: item,
+  pathPattern: new RegExp(`^sync\\.fromHost\\.${sectionKey}$`),
+  rowNoun,
   columns: [
-    { ...originalNameColumn, example: `shared/${example}` },
-    { ...copyNameColumn, example: `default/${example}` },
+    { ...originalNameColumn, example: `shared/${exampleName}` },
+    { ...copyNameColumn, example: `default/${exampleName}` },
   ],
   sectionConverter: {
-    read: (section) =>
-      hasOnly(section, 'enabled', 'mappings') && hasOnly(section['mappings'], 'byName')
-        ? (getAtPath(section, ['mappings', 'byName']) ?? {})
-        : undefined,
+    read: (section) => {
+      const hasOnlyNameMappings =
+        hasOnlyKeys(section, ['enabled', 'mappings']) && hasOnlyKeys(section['mappings'], ['byName'])
+      if (!hasOnlyNameMappings) return undefined
+      return getAtPath(section, ['mappings', 'byName']) ?? {}
+    },
     write: (byName) => ({ enabled: true, mappings: { byName } }),
   },
 })
 
-const customResourceRows: RowShape = {
+/** Shows `{ <name>: { enabled: true } }` as a list of names. */
+const customResourceShape: RowShape = {
   type: 'array',
   pathPattern: /^sync\.toHost\.customResources$/,
   rowNoun: () => t`resource`,
   columns: [{ title: () => t`name`, example: 'servicemonitors.monitoring.coreos.com', isRequired: true }],
   sectionConverter: {
-    read: (section) =>
-      Object.values(section).every((resource) => isSameJson(resource, { enabled: true }))
-        ? Object.keys(section)
-        : undefined,
-    write: (names) =>
-      Object.fromEntries(
-        (Array.isArray(names) ? names : []).map((name) => [String(name), { enabled: true }]),
-      ),
+    read: (section) => {
+      const areAllJustEnabled = Object.values(section).every((resource) =>
+        isSameJson(resource, { enabled: true }),
+      )
+      return areAllJustEnabled ? Object.keys(section) : undefined
+    },
+    write: (rows) => {
+      const names = Array.isArray(rows) ? rows.map(String) : []
+      return Object.fromEntries(names.map((name) => [name, { enabled: true }]))
+    },
   },
 }
 
 /** The first shape that matches a setting is used. */
 const rowShapes: readonly RowShape[] = [
-  replicatedServiceRows,
-  buildMappingRows('secrets', () => t`Secret`, 'registry'),
-  buildMappingRows('configMaps', () => t`ConfigMap`, 'ca-bundle'),
-  buildMappingRows('gateways', () => t`Gateway`, 'public'),
-  customResourceRows,
+  replicatedServiceShape,
+  buildNameMappingShape('secrets', () => t`Secret`, 'registry'),
+  buildNameMappingShape('configMaps', () => t`ConfigMap`, 'ca-bundle'),
+  buildNameMappingShape('gateways', () => t`Gateway`, 'public'),
+  customResourceShape,
   {
     type: 'object',
     pathPattern: /\.(nodeSelector|labels|\w+Labels)$/,
@@ -150,7 +170,8 @@ const rowShapes: readonly RowShape[] = [
         emptyOptionLabel: () => t`Any effect`,
       },
     ],
-    // Kubernetes assumes Equal, which without a value matches only taints that have none.
+    // A toleration without a value gets the operator Exists. Kubernetes would assume Equal, which then
+    // matches only taints without a value.
     derivedProperties: {
       properties: ['operator'],
       add: (item) => ('value' in item ? item : { ...item, operator: 'Exists' }),
@@ -168,7 +189,8 @@ const rowShapes: readonly RowShape[] = [
       { title: () => t`target port`, property: 'targetPort', isNumeric: true },
       { title: () => t`node port`, property: 'nodePort', format: 'port', isNumeric: true },
     ],
-    // The API is served over TCP, which is the default.
+    // A port with a `protocol` still fits into a row. None needs to be added: the API is served over TCP,
+    // which is the default.
     derivedProperties: { properties: ['protocol'], add: (item) => item },
   },
   {
@@ -186,7 +208,7 @@ const rowShapes: readonly RowShape[] = [
 ]
 
 /**
- * Returns the table for a setting, or undefined if the setting is not a map or list, or is too deep for rows.
+ * Returns the shape for a setting, or undefined if the setting is not a map or list, or is too deep for rows.
  */
 export const findRowShape = (
   setting: Pick<ChartSetting, 'path' | 'type' | 'itemType'>,

@@ -15,41 +15,43 @@ import type { Platform } from '../../core/chart/facts/platform.ts'
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a
 // short note.
 
-/** An image tag of a component for one Kubernetes minor version. */
-interface ShippedTag {
+/** The image tag that the chart lists for a component and one Kubernetes minor version. */
+interface ChartImageTag {
   readonly tag: string
-  readonly minor: string
+  readonly kubeMinor: string
 }
 
 const extractImageTag = (image: string): string => image.slice(image.lastIndexOf(':') + 1)
 
-/** Lists the tags that the chart's image table has for a component. */
-const listShippedTags = (catalog: Catalog, component: string): readonly ShippedTag[] =>
-  Object.entries(catalog.kubernetesVersionSupport[component] ?? {}).map(([minor, image]) => ({
+/** Lists the tags that the chart has for a component, such as `k8s`, `k8sApiServer`, `k3s` or `etcd`. */
+function listChartImageTags(catalog: Catalog, component: string): readonly ChartImageTag[] {
+  const imagesByKubeMinor = catalog.kubernetesVersionSupport[component] ?? {}
+  return Object.entries(imagesByKubeMinor).map(([kubeMinor, image]) => ({
     tag: extractImageTag(image),
-    minor,
+    kubeMinor,
   }))
+}
 
 /**
- * Suggests the tags of the first of these components in the chart's image table (`k8s`, `k8sApiServer`,
- * `k3s`).
+ * Returns a function that suggests tags for the tested Kubernetes versions. It uses the first of the
+ * components for which the chart lists any.
  */
-export const suggestKubernetesTags =
-  (...components: readonly string[]): SuggestionProvider =>
-  (_, catalog) => {
-    const tagsByComponent = components.map((component) => listShippedTags(catalog, component))
+export function suggestKubernetesTags(...components: readonly string[]): SuggestionProvider {
+  return (_, catalog) => {
+    const tagsByComponent = components.map((component) => listChartImageTags(catalog, component))
     const tags = tagsByComponent.find((componentTags) => componentTags.length > 0) ?? []
     return tags
-      .filter(({ minor }) => isTestedKubernetesVersion(catalog.minor, minor))
-      .map(({ tag, minor }) => ({ value: tag, note: t`Kubernetes ${minor}.` }))
+      .filter(({ kubeMinor }) => isTestedKubernetesVersion(catalog.minor, kubeMinor))
+      .map(({ tag, kubeMinor }) => ({ value: tag, note: t`Kubernetes ${kubeMinor}.` }))
   }
+}
 
-/** Suggests the etcd tags in the chart's image table, each with its Kubernetes versions. */
+/** Suggests the etcd tags that the chart lists, each with its Kubernetes versions. */
 export const suggestEtcdTags: SuggestionProvider = (_, catalog) => {
-  const byTag = groupItems(listShippedTags(catalog, 'etcd'), ({ tag }) => tag)
-  return [...byTag].map(([value, shipped]): Suggestion => ({
+  const entriesByTag = groupItems(listChartImageTags(catalog, 'etcd'), ({ tag }) => tag)
+  return [...entriesByTag].map(([value, entries]): Suggestion => ({
     value,
-    note: t`Listed for Kubernetes ${shipped.map(({ minor }) => minor).join(', ')}.`,
+    note: t`Listed for Kubernetes ${entries.map(({ kubeMinor }) => kubeMinor).join(', ')}.`,
   }))
 }
 
@@ -63,6 +65,14 @@ const listSelfManagedClasses = (): readonly Suggestion[] => [
   { value: 'openebs-hostpath', note: t`Local disk: fast, but lost with its node.` },
   { value: 'local-path', note: t`Local disk: fast, but lost with its node.` },
 ]
+
+/** k3s comes with `local-path`, so that class comes first. */
+function listK3sClasses(): readonly Suggestion[] {
+  const classes = listSelfManagedClasses()
+  const builtInClasses = classes.filter(({ value }) => value === 'local-path')
+  const otherClasses = classes.filter(({ value }) => value !== 'local-path')
+  return [...builtInClasses, ...otherClasses]
+}
 
 /**
  * Usual storage classes of each platform, best for etcd first. Source: documentation of the AWS EBS CSI
@@ -101,11 +111,7 @@ const usualClassesByPlatform: Readonly<Record<Platform, () => readonly Suggestio
     { value: 'ocs-storagecluster-ceph-rbd', note: t`OpenShift Data Foundation block storage.` },
   ],
   'bare-metal': listSelfManagedClasses,
-  // k3s comes with `local-path`, so that class is moved to the top.
-  k3s: () =>
-    listSelfManagedClasses().toSorted(
-      (a, b) => Number(b.value === 'local-path') - Number(a.value === 'local-path'),
-    ),
+  k3s: listK3sClasses,
   rke2: listSelfManagedClasses,
   talos: listSelfManagedClasses,
   kind: () => [
@@ -153,9 +159,10 @@ export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) 
       choosePresetStorageClass({ cluster, host }),
     )
   }
-  const availableClasses = usualClassesByPlatform[platform ?? 'other']().filter(
-    ({ value }) => !findVersionRequiredForClass(value, platform, kubeVersion),
-  )
+  const needsNewerKubernetes = (className: string): boolean =>
+    findVersionRequiredForClass(className, platform, kubeVersion) !== null
+  const usualClasses = usualClassesByPlatform[platform ?? 'other']()
+  const availableClasses = usualClasses.filter(({ value }) => !needsNewerKubernetes(value))
   return [...availableClasses, ...listHardDiskClasses(platform ?? 'other')]
 }
 

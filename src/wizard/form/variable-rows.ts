@@ -13,32 +13,17 @@ import type { RowShape } from './row-shape.ts'
 // Describes how the form edits environment variables as a table, with the columns name, value and source. The
 // source is plain text or a Secret.
 
-/** Builds an environment variable whose value is a key of a Secret. */
-export const buildSecretVariable = (name: Json, secret: string, key: string): JsonObject => ({
-  name,
-  valueFrom: { secretKeyRef: { name: secret, key } },
-})
-
-/** Returns the Secret and the key from which a variable gets its value, if it has a `secretKeyRef`. */
-export function readSecretKeyRef(
-  variable: Json,
-): { readonly secret: string; readonly key: string } | undefined {
-  const [secret, key] = ['name', 'key'].map((part) =>
-    getAtPath(variable, ['valueFrom', 'secretKeyRef', part]),
-  )
-  return typeof secret === 'string' && typeof key === 'string' ? { secret, key } : undefined
+/** One key of a Kubernetes Secret. */
+interface SecretKeyRef {
+  readonly secret: string
+  readonly key: string
 }
+
+/** Matches a Secret's name and one of its keys, such as `database/password`. */
+const secretReferencePattern = /^(?<secretName>[^/]+)\/[\w.-]+$/
 
 const sourceColumnIndex = 2
 const isFromSecret = (cells: readonly string[]): boolean => cells[sourceColumnIndex] === 'secret'
-
-function parseSecretKey(text: string): Parsed<string> {
-  // Matches `SECRET/KEY`.
-  const [, secret = ''] = /^([^/]+)\/[\w.-]+$/.exec(text.trim()) ?? []
-  return formatValidators['dns-subdomain'](secret).ok
-    ? { ok: true, value: text.trim() }
-    : { ok: false, reason: t`Enter SECRET/KEY, such as database/password.` }
-}
 
 /** The table of environment variables. For a variable from a Secret, the value column shows `SECRET/KEY`. */
 export const envVariableRows: RowShape = {
@@ -51,7 +36,7 @@ export const envVariableRows: RowShape = {
       title: () => t`value`,
       property: 'value',
       separator: '=',
-      parse: (text, cells) => (isFromSecret(cells) ? parseSecretKey(text) : { ok: true, value: text }),
+      parse: (text, cells) => (isFromSecret(cells) ? parseSecretReference(text) : { ok: true, value: text }),
       getRowPlaceholder: (cells) => (isFromSecret(cells) ? 'SECRET/KEY' : undefined),
     },
     {
@@ -62,21 +47,49 @@ export const envVariableRows: RowShape = {
       emptyOptionLabel: () => t`Plain text`,
     },
   ],
-  // Converts between a variable and its row. If `read` returns undefined, the list is edited as YAML.
-  itemConverter: {
-    read: (item) => {
-      const { name = '' } = item
-      const secretKeyRef = readSecretKeyRef(item)
-      if (!secretKeyRef) return 'source' in item ? undefined : item
-      return isSameJson(item, buildSecretVariable(name, secretKeyRef.secret, secretKeyRef.key))
-        ? { name, value: `${secretKeyRef.secret}/${secretKeyRef.key}`, source: 'secret' }
-        : undefined
-    },
-    write: ({ source, ...plainVariable }) => {
-      const { name = '', value } = plainVariable
-      const [secret = '', key = ''] = typeof value === 'string' ? value.trim().split('/') : []
-      return source === undefined ? plainVariable : buildSecretVariable(name, secret, key)
-    },
-  },
+  itemConverter: { read: convertVariableToRow, write: convertRowToVariable },
   sortItems: sortByVariableReferences,
+}
+
+/** Builds an environment variable whose value is a key of a Secret. */
+export function buildSecretVariable(name: Json, secretName: string, key: string): JsonObject {
+  return { name, valueFrom: { secretKeyRef: { name: secretName, key } } }
+}
+
+/** Returns the Secret and the key from which a variable gets its value, if it has a `secretKeyRef`. */
+export function readSecretKeyRef(variable: Json): SecretKeyRef | undefined {
+  const secretName = getAtPath(variable, ['valueFrom', 'secretKeyRef', 'name'])
+  const key = getAtPath(variable, ['valueFrom', 'secretKeyRef', 'key'])
+  if (typeof secretName !== 'string' || typeof key !== 'string') return undefined
+  return { secret: secretName, key }
+}
+
+/** Returns the properties that the columns edit, or undefined if the variable must be edited as YAML. */
+function convertVariableToRow(variable: JsonObject): JsonObject | undefined {
+  const reference = readSecretKeyRef(variable)
+  if (!reference) {
+    // Only rows have a `source`. Such a property in the values would be mistaken for that column.
+    return 'source' in variable ? undefined : variable
+  }
+  const { name = '' } = variable
+  // A row cannot show anything but the name and the reference, such as `optional: true`.
+  const hasOtherProperties = !isSameJson(variable, buildSecretVariable(name, reference.secret, reference.key))
+  if (hasOtherProperties) return undefined
+  return { name, value: `${reference.secret}/${reference.key}`, source: 'secret' }
+}
+
+function convertRowToVariable({ source, ...nameAndValue }: JsonObject): JsonObject {
+  const isPlainText = source === undefined
+  if (isPlainText) return nameAndValue
+  const { name = '', value } = nameAndValue
+  const [secretName = '', key = ''] = typeof value === 'string' ? value.trim().split('/') : []
+  return buildSecretVariable(name, secretName, key)
+}
+
+/** Validates a text of the form `SECRET/KEY`, and returns it trimmed. */
+function parseSecretReference(text: string): Parsed<string> {
+  const reference = text.trim()
+  const { secretName = '' } = secretReferencePattern.exec(reference)?.groups ?? {}
+  if (formatValidators['dns-subdomain'](secretName).ok) return { ok: true, value: reference }
+  return { ok: false, reason: t`Enter SECRET/KEY, such as database/password.` }
 }

@@ -3,33 +3,30 @@ import { formatLocalNumber, t } from '../../i18n/index.ts'
 
 // Formats quantities, counts and durations for the short summaries in the form.
 
-const bytesPerUnit = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 } as const
-const unitsLargestFirst = ['Ti', 'Gi', 'Mi', 'Ki'] as const
+const bytesPerBinaryUnit = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 } as const
+const binaryUnitsLargestFirst = ['Ti', 'Gi', 'Mi', 'Ki'] as const
+type BinaryUnit = keyof typeof bytesPerBinaryUnit
 
-const formatRounded = (value: number): string => formatLocalNumber(Math.round(value * 1000) / 1000)
+/** Matches a quantity such as `512Mi`, `1.5` or `200m`. */
+const quantityPattern = /^(?<amount>[\d.]+)(?<unit>[A-Za-z]*)$/
+/** Matches a number such as `1.5`. */
+const fractionPattern = /^\d+\.\d+$/
 
-const scalarToText = (value: Json | undefined): string =>
-  typeof value === 'string' || typeof value === 'number' ? String(value) : ''
+const minSecondsShownAsMinutes = 90
 
 /**
- * Splits a quantity into number and unit, in the largest unit that gives at least 0.5: `512Mi` is 0.5 Gi.
- * Decimal units stay unchanged.
+ * Formats a Kubernetes quantity with a space before its unit: `10 Gi`. Only binary units are converted. A
+ * text that is no quantity stays as it is.
  */
-function splitQuantity(text: string): readonly [amount: string, unit: string] {
-  const [, amount = text, suffix = ''] = /^([\d.]+)([A-Za-z]*)$/.exec(text) ?? []
-  if (!(suffix in bytesPerUnit)) {
-    // A fraction gets the decimal mark of the reader's language.
-    const isFraction = /^\d+\.\d+$/.test(amount)
-    return [isFraction ? formatLocalNumber(Number(amount)) : amount, suffix]
-  }
-  const bytes = Number(amount) * bytesPerUnit[suffix as keyof typeof bytesPerUnit]
-  const unit = unitsLargestFirst.find((candidate) => bytes >= bytesPerUnit[candidate] / 2) ?? 'Ki'
-  return [formatRounded(bytes / bytesPerUnit[unit]), unit]
+export function formatQuantityWithSpace(value: Json | undefined): string {
+  const text = scalarToText(value)
+  const { amount, unit } = quantityPattern.exec(text)?.groups ?? {}
+  if (amount === undefined || unit === undefined) return text.trim()
+  if (isBinaryUnit(unit)) return formatBytes(Number(amount) * bytesPerBinaryUnit[unit])
+  // A fraction gets the decimal mark of the reader's language.
+  const localAmount = fractionPattern.test(amount) ? formatLocalNumber(Number(amount)) : amount
+  return `${localAmount} ${unit}`.trim()
 }
-
-/** Formats a Kubernetes quantity with a space before its unit: `10 Gi`. */
-export const formatQuantityWithSpace = (value: Json | undefined): string =>
-  splitQuantity(scalarToText(value)).join(' ').trim()
 
 /** Describes the number of entries in a list or map: `none`, `1 entry`, `3 entries`. */
 export function describeEntryCount(value: Json | undefined): string {
@@ -40,10 +37,28 @@ export function describeEntryCount(value: Json | undefined): string {
 
 /** Formats a duration: `24 s`, `about 2 minutes`. */
 export function formatRoundedDuration(seconds: number): string {
-  if (seconds < 90) return t`${formatRounded(seconds)} s`
+  if (seconds < minSecondsShownAsMinutes) return t`${formatUpToThreeDecimals(seconds)} s`
   return t`about ${Math.round(seconds / 60)} minutes`
 }
 
 /** Returns a string or number as text. Returns `fallback` for an empty string and for any other value. */
 export const toTextOrFallback = (value: Json | undefined, fallback: string): string =>
   scalarToText(value) || fallback
+
+/** Formats bytes in the largest binary unit that gives at least 0.5: 512 Mi is `0.5 Gi`. */
+function formatBytes(bytes: number): string {
+  const unit = binaryUnitsLargestFirst.find((candidate) => bytes >= bytesPerBinaryUnit[candidate] / 2) ?? 'Ki'
+  return `${formatUpToThreeDecimals(bytes / bytesPerBinaryUnit[unit])} ${unit}`
+}
+
+function isBinaryUnit(unit: string): unit is BinaryUnit {
+  return unit in bytesPerBinaryUnit
+}
+
+function formatUpToThreeDecimals(value: number): string {
+  return formatLocalNumber(Math.round(value * 1000) / 1000)
+}
+
+function scalarToText(value: Json | undefined): string {
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
+}

@@ -1,4 +1,7 @@
-/** Short, valid examples for YAML fields, with the default release name. */
+/**
+ * Short, valid examples that the form shows for settings that are edited as YAML. They use the default
+ * release name, `my-vcluster`.
+ */
 export const yamlExamples = {
   nodeSelector: `kubernetes.io/os: linux
 node-pool: control-plane`,

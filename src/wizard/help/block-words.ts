@@ -2,18 +2,25 @@ import type { JsonObject, Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { formatQuantityWithSpace, toTextOrFallback } from '../form/words.ts'
 
-// Summarises a block of the values file, such as `highAvailability` or `volumeClaim`, in a few words.
+// Summarises a `highAvailability` or `volumeClaim` block of the values file in a few words.
 
-function describeReplicaCount(count: number, path: Path): string {
-  if (path.includes('etcd')) return count === 1 ? t`1 member` : t`${count} members`
+/** Returns a text such as `3 members` or `10 Gi gp3`. Returns an empty text for other blocks. */
+export function summariseValuesBlock(path: Path, block: JsonObject): string {
+  const blockName = path.at(-1)
+  if (blockName === 'highAvailability') return describeReplicas(block, { isEtcd: path.includes('etcd') })
+  if (blockName === 'volumeClaim') return describeVolumeClaim(block)
+  return ''
+}
+
+function describeReplicas({ replicas }: JsonObject, { isEtcd }: { readonly isEtcd: boolean }): string {
+  if (replicas === undefined) return ''
+  const count = Number(replicas)
+  if (isEtcd) return count === 1 ? t`1 member` : t`${count} members`
   return count === 1 ? t`1 replica` : t`${count} replicas`
 }
 
-/** Returns a text such as `3 members` or `10 Gi`. Returns an empty text for other blocks. */
-export function summariseValuesBlock(path: Path, { replicas, size, storageClass }: JsonObject): string {
-  const key = path.at(-1)
-  if (key === 'highAvailability' && replicas !== undefined)
-    return describeReplicaCount(Number(replicas), path)
-  if (key !== 'volumeClaim') return ''
-  return [formatQuantityWithSpace(size), toTextOrFallback(storageClass, '')].filter(Boolean).join(' ')
+function describeVolumeClaim({ size, storageClass }: JsonObject): string {
+  const sizeText = formatQuantityWithSpace(size)
+  const className = toTextOrFallback(storageClass, '')
+  return [sizeText, className].filter(Boolean).join(' ')
 }

@@ -8,13 +8,13 @@ import {
   buildResourcesHelp,
 } from './object-settings.ts'
 
-// The help texts for settings below `controlPlane`: advanced settings, CoreDNS, the distributions,
-// access to the API, and Standalone. Each table maps the dotted path of a setting to its title and help. `[]`
-// stands for a list item, and the key `''` for the section itself. `nestHelp(path, table)` puts a table below
-// a path.
+// The help texts for settings below `controlPlane`: advanced settings, CoreDNS, the distributions, access to
+// the API, and Standalone. Each table maps the dotted path of a setting to its help, and to a title unless a
+// form field supplies one. The key `''` stands for the section itself, and `nestHelp(path, table)` puts a
+// table below a path.
 
 /** The tunnel between control plane and private nodes. */
-const konnectivity: HelpTable = {
+const konnectivityHelp: HelpTable = {
   '': {
     title: 'Konnectivity',
     help: 'The tunnel that the API server uses to reach private nodes, for example for logs and exec.',
@@ -32,7 +32,7 @@ const konnectivity: HelpTable = {
   }),
 }
 
-const kubeVip: HelpTable = {
+const kubeVipHelp: HelpTable = {
   '': { title: 'kube-vip', help: 'A virtual IP for the API server, announced on the local network.' },
   enabled: {
     title: 'Announce a virtual IP',
@@ -45,7 +45,7 @@ const kubeVip: HelpTable = {
   },
 }
 
-const registry: HelpTable = {
+const embeddedRegistryHelp: HelpTable = {
   '': { title: 'Image registry', help: 'A container registry inside the control plane.' },
   enabled: {
     title: 'Run a registry',
@@ -61,7 +61,7 @@ const registry: HelpTable = {
   },
 }
 
-const kubeOvn: HelpTable = {
+const kubeOvnHelp: HelpTable = {
   '': {
     title: 'Kube-OVN',
     help: 'Load balancers and routes for private nodes, provided by Kube-OVN in the host cluster.',
@@ -90,7 +90,7 @@ const kubeOvn: HelpTable = {
   },
 }
 
-const globalMetadata: HelpTable = {
+const globalMetadataHelp: HelpTable = {
   '': { title: 'Global metadata', help: 'Metadata for nearly all objects of the release.' },
   annotations: {
     help: 'Annotations for all objects that the chart creates, except the disruption budget and the Role for the platform key.',
@@ -109,16 +109,16 @@ export const controlPlaneAdvancedHelp: HelpTable = nestHelp('controlPlane.advanc
       title: 'Run the cloud controller manager',
       help: 'Sets addresses, provider IDs and other metadata on private nodes. Turn it off to run the controller of your cloud provider.',
     },
-    ...nestHelp('kubeOvn', kubeOvn),
+    ...nestHelp('kubeOvn', kubeOvnHelp),
   }),
-  ...nestHelp('globalMetadata', globalMetadata),
+  ...nestHelp('globalMetadata', globalMetadataHelp),
   ...nestHelp('headlessService', {
     '': { title: 'Headless Service', help: 'Gives each StatefulSet replica its own DNS name.' },
     ...buildMetadataHelp({ object: 'headless Service', wins: 'own' }),
   }),
-  ...nestHelp('konnectivity', konnectivity),
-  ...nestHelp('kubeVip', kubeVip),
-  ...nestHelp('registry', registry),
+  ...nestHelp('konnectivity', konnectivityHelp),
+  ...nestHelp('kubeVip', kubeVipHelp),
+  ...nestHelp('registry', embeddedRegistryHelp),
   ...nestHelp('podDisruptionBudget', {
     '': { title: 'Disruption budget', help: 'How many control-plane pods a node drain may evict at once.' },
   }),
@@ -128,14 +128,18 @@ export const controlPlaneAdvancedHelp: HelpTable = nestHelp('controlPlane.advanc
       help: 'Older key for running a scheduler in the virtual cluster.',
     },
   }),
-  ...nestHelp('serviceAccount', buildServiceAccountHelp('control plane', 'vc-')),
+  ...nestHelp(
+    'serviceAccount',
+    buildServiceAccountHelp({ usedBy: 'control plane', defaultNamePrefix: 'vc-' }),
+  ),
   ...nestHelp(
     'workloadServiceAccount',
-    buildServiceAccountHelp('pods of the virtual cluster', 'vc-workload-'),
+    buildServiceAccountHelp({ usedBy: 'pods of the virtual cluster', defaultNamePrefix: 'vc-workload-' }),
   ),
 })
 
-const buildLabelsHelp = (object: string): HelpTable => ({
+/** Unlike `buildMetadataHelp`, these texts do not mention built-in labels or global annotations. */
+const buildCorednsMetadataHelp = (object: string): HelpTable => ({
   labels: { title: 'Labels', help: `Labels added to ${object}.` },
   annotations: { title: 'Annotations', help: `Annotations added to ${object}.` },
 })
@@ -158,8 +162,8 @@ export const corednsHelp: HelpTable = nestHelp('controlPlane.coredns', {
     help: 'Full reference of the CoreDNS image. If empty, vCluster chooses the image.',
   },
   'deployment.pods': { title: 'Pod metadata', help: 'Labels and annotations of the CoreDNS pods.' },
-  ...nestHelp('deployment', buildLabelsHelp('the CoreDNS Deployment')),
-  ...nestHelp('deployment.pods', buildLabelsHelp('the CoreDNS pods')),
+  ...nestHelp('deployment', buildCorednsMetadataHelp('the CoreDNS Deployment')),
+  ...nestHelp('deployment.pods', buildCorednsMetadataHelp('the CoreDNS pods')),
   ...nestHelp('deployment.resources', buildResourcesHelp('each CoreDNS pod')),
   security: { title: 'Security', help: 'Security contexts of the CoreDNS pods and their container.' },
   'security.podSecurityContext': {
@@ -178,41 +182,38 @@ export const corednsHelp: HelpTable = nestHelp('controlPlane.coredns', {
     title: 'Service spec',
     help: 'Fields of the DNS Service, such as its type. Ports given here replace the built-in ones.',
   },
-  ...nestHelp('service', buildLabelsHelp('the DNS Service')),
+  ...nestHelp('service', buildCorednsMetadataHelp('the DNS Service')),
 })
 
 const buildImageHelp = (name: string): HelpTable => ({
   image: { title: 'Image', help: `Registry, repository and version of the ${name} image.` },
 })
 
-const buildComponentHelp = (key: string, title: string, name: string, help: string): HelpTable =>
-  nestHelp(key, { '': { title, help }, ...buildImageHelp(name) })
-
-const k8s: HelpTable = {
+const k8sDistroHelp: HelpTable = {
   '': { title: 'Kubernetes', help: 'Upstream Kubernetes as the distribution of the virtual cluster.' },
   enabled: {
     title: 'Use upstream Kubernetes',
     help: 'Uses upstream Kubernetes, which is also the default if no distribution is enabled.',
   },
   ...buildImageHelp('Kubernetes'),
-  ...buildComponentHelp(
-    'apiServer',
-    'API server',
-    'API server',
-    'The API server of the virtual cluster: flags and start command.',
-  ),
-  ...buildComponentHelp(
-    'controllerManager',
-    'Controller manager',
-    'controller manager',
-    'The controller manager of the virtual cluster: flags and start command.',
-  ),
-  ...buildComponentHelp(
-    'scheduler',
-    'Scheduler',
-    'scheduler',
-    'A scheduler in the virtual cluster. Without it, the host cluster schedules the pods.',
-  ),
+  ...nestHelp('apiServer', {
+    '': { title: 'API server', help: 'The API server of the virtual cluster: flags and start command.' },
+    ...buildImageHelp('API server'),
+  }),
+  ...nestHelp('controllerManager', {
+    '': {
+      title: 'Controller manager',
+      help: 'The controller manager of the virtual cluster: flags and start command.',
+    },
+    ...buildImageHelp('controller manager'),
+  }),
+  ...nestHelp('scheduler', {
+    '': {
+      title: 'Scheduler',
+      help: 'A scheduler in the virtual cluster. Without it, the host cluster schedules the pods.',
+    },
+    ...buildImageHelp('scheduler'),
+  }),
 }
 
 const buildLegacyDistroHelp = (name: string): HelpTable => ({
@@ -230,12 +231,12 @@ const buildLegacyDistroHelp = (name: string): HelpTable => ({
 /** Switches and sections of the distributions, which the wizard has no fields for. */
 export const distroHelp: HelpTable = nestHelp('controlPlane.distro', {
   '': { title: 'Distribution', help: 'The Kubernetes distribution of the virtual cluster.' },
-  ...nestHelp('k8s', k8s),
+  ...nestHelp('k8s', k8sDistroHelp),
   ...nestHelp('k3s', buildLegacyDistroHelp('k3s')),
   ...nestHelp('k0s', buildLegacyDistroHelp('k0s')),
 })
 
-const service: HelpTable = {
+const apiServerServiceHelp: HelpTable = {
   '': { title: 'Service', help: 'The Service that exposes the API server.' },
   enabled: {
     title: 'Create the Service',
@@ -254,7 +255,7 @@ const service: HelpTable = {
   ...buildMetadataHelp({ object: 'Service', wins: 'global' }),
 }
 
-const ingress: HelpTable = {
+const ingressHelp: HelpTable = {
   '': { title: 'Ingress', help: 'An Ingress in front of the API server.' },
   enabled: {
     title: 'Create an Ingress',
@@ -270,9 +271,6 @@ const ingress: HelpTable = {
     title: 'Ingress spec',
     help: 'Additional fields, such as the Ingress class. Rules here replace the one generated from the host name.',
   },
-  'spec.tls': {
-    help: 'Certificates of the Ingress, by host name. If TLS ends at the Ingress, client certificates do not reach the API server.',
-  },
   'spec.ingressClassName': {
     help: 'Ingress controller that serves the API. If empty, the default class of the host cluster applies.',
   },
@@ -282,7 +280,7 @@ const ingress: HelpTable = {
   },
 }
 
-const tlsRoute: HelpTable = {
+const tlsRouteHelp: HelpTable = {
   '': { title: 'TLS route', help: 'A Gateway API route to the API server.' },
   enabled: {
     title: 'Create a TLSRoute',
@@ -305,7 +303,7 @@ const tlsRoute: HelpTable = {
   ...buildMetadataHelp({ object: 'TLSRoute', wins: 'own' }),
 }
 
-const proxy: HelpTable = {
+const apiProxyHelp: HelpTable = {
   '': { title: 'API proxy', help: 'The server in the control-plane pods that receives all API requests.' },
   bindAddress: { title: 'Listen address', help: 'Address in the pod that the proxy listens on.' },
   port: {
@@ -326,15 +324,15 @@ export const exposureHelp: HelpTable = {
     help: 'Ports of the Service of the API server, as Kubernetes defines them.',
   },
   'controlPlane.ingress.spec.tls': {
-    help: 'Host names of the Ingress, and the Secrets with their certificates.',
+    help: 'Certificates of the Ingress, by host name. If TLS ends at the Ingress, client certificates do not reach the API server.',
   },
-  ...nestHelp('controlPlane.service', service),
-  ...nestHelp('controlPlane.ingress', ingress),
-  ...nestHelp('controlPlane.tlsRoute', tlsRoute),
-  ...nestHelp('controlPlane.proxy', proxy),
+  ...nestHelp('controlPlane.service', apiServerServiceHelp),
+  ...nestHelp('controlPlane.ingress', ingressHelp),
+  ...nestHelp('controlPlane.tlsRoute', tlsRouteHelp),
+  ...nestHelp('controlPlane.proxy', apiProxyHelp),
 }
 
-const autoNodes: HelpTable = {
+const standaloneAutoNodesHelp: HelpTable = {
   '': { title: 'Automatic nodes', help: 'Machines that a node provider creates for the control plane.' },
   provider: { title: 'Provider', help: 'Node provider that creates the machines.' },
   quantity: { title: 'Number', help: 'Number of machines.' },
@@ -373,7 +371,7 @@ export const standaloneHelp: HelpTable = nestHelp('controlPlane.standalone', {
     title: 'Configuration from a Secret',
     help: 'Applies changes to the Secret vcluster-config in kube-system, and restarts the control plane if needed.',
   },
-  ...nestHelp('autoNodes', autoNodes),
+  ...nestHelp('autoNodes', standaloneAutoNodesHelp),
   ...nestHelp('joinNode', buildJoinNodeHelp('the machine of the control plane')),
   'joinNode.name': {
     title: 'Node name',

@@ -1,4 +1,5 @@
-/** Entry point of the help texts. Load it with `import()`, because the first page does not need it. */
+// Collects the help texts of all settings, and looks them up by path. Load this module with `import()`,
+// because the first page does not need it.
 import { type Path, findDataAtPath, buildPathTree } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import type { HelpTable, SettingHelp } from '../form/step.ts'
@@ -9,19 +10,17 @@ import {
   exposureHelp,
   standaloneHelp,
 } from './control-plane.ts'
+import { deployHelp } from './deploy.ts'
 import {
-  deployHelp,
-  exportKubeConfigHelp,
-  legacySnapshotsHelp,
-  snapshotsHelp,
   experimentalDeployHelp,
   experimentalDockerHelp,
-  genericSyncHelp,
   nodeMonitorsHelp,
   experimentalHelp,
-} from './deploy.ts'
+} from './experimental.ts'
+import { exportKubeConfigHelp } from './export-kubeconfig.ts'
+import { genericSyncHelp } from './generic-sync.ts'
 import { kubernetesComponentsHelp } from './kubernetes.ts'
-import { autoNodesHelp, pluginsHelp, privateNodesHelp } from './nodes.ts'
+import { autoNodesHelp, privateNodesHelp } from './nodes.ts'
 import {
   integrationsHelp,
   platformHelp,
@@ -32,7 +31,9 @@ import {
   networkPolicyHelp,
   rbacHelp,
 } from './platform.ts'
+import { pluginsHelp } from './plugins.ts'
 import { availabilityHelp, volumeHelp, placementHelp, podHelp } from './pods.ts'
+import { legacySnapshotsHelp, snapshotsHelp } from './snapshots.ts'
 import { backingStoreHelp, controlPlaneSectionsHelp, statefulSetHelp, storeSettingsHelp } from './stores.ts'
 import {
   syncFromHostHelp,
@@ -44,8 +45,8 @@ import {
 export { type HelpTable, type SettingHelp } from '../form/step.ts'
 
 /**
- * Help for every setting and section, by area. No path is in two tables. Source: the values and the manual of
- * vCluster.
+ * The help for every setting and section, in tables that map a dotted path to a title and a text. No path is
+ * in two tables. Source: the values and the manual of vCluster, last compared on the date below.
  * @checked 2026-12-22
  */
 export const helpTables: readonly HelpTable[] = [
@@ -96,8 +97,10 @@ const helpTree = buildPathTree(helpTables.flatMap((table) => Object.entries(tabl
  * Returns the English entry of a setting or section. The path may have list indices and actual keys, or `[]`
  * and `*` as in catalogs: `networking.resolveDNS[].hostname`.
  */
-export const findHelpEntry = (path: Path): SettingHelp | undefined =>
-  findDataAtPath(helpTree, path) ?? undefined
+export function findHelpEntry(path: Path): SettingHelp | undefined {
+  const entryOrNull = findDataAtPath(helpTree, path)
+  return entryOrNull ?? undefined
+}
 
 /** Returns the help of a setting or section in the reader's language. */
 export function findHelpText(path: Path): string | undefined {

@@ -1,11 +1,10 @@
 import type { HelpTable } from '../form/step.ts'
 import { nestHelp } from './object-settings.ts'
 
-// The help texts for the settings of the Kubernetes components in the control plane.
-// Each table maps the dotted path of a setting to its title and help. `[]` stands for a list item, and the
-// key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
+// The help texts for the Kubernetes components in the control plane, in the distributions k8s, k3s and k0s.
+// The keys are dotted paths below `controlPlane`. The last entry is about who may reach the API server's load
+// balancer.
 
-/** The Kubernetes components of the control plane. */
 export const kubernetesComponentsHelp: HelpTable = nestHelp('controlPlane', {
   'distro.k8s.version': {
     help: 'Overrides the tag above if it is set. Kept for values from older charts; use the tag instead.',

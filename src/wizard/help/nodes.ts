@@ -1,13 +1,13 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp, buildPolicyRulesHelp } from './object-settings.ts'
+import { nestHelp } from './object-settings.ts'
 
-// The help texts for private nodes, automatic nodes and plugins.
-// Each table maps the dotted path of a setting to its title and help. `[]` stands for a list item, and the
-// key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
+// The help texts for private nodes and automatic nodes. Each table maps the dotted path of a setting to its
+// title and help. `[]` stands for a list item, `*` for any key of a map, and the key `''` for the section
+// itself. `nestHelp(path, table)` puts a table below a path.
 
 /** A registry server for containerd: one of a mirror's hosts, or its fallback. */
-const buildRegistryEndpointHelp = (server: string): HelpTable => ({
-  server: { title: 'Server', help: server },
+const buildRegistryEndpointHelp = (serverHelpText: string): HelpTable => ({
+  server: { title: 'Server', help: serverHelpText },
   caCert: { title: 'CA files', help: 'Paths of the CA certificates that are trusted for this server.' },
   skipVerify: { title: 'Skip verification', help: 'Accepts any server certificate, and plain HTTP.' },
   capabilities: {
@@ -20,7 +20,7 @@ const buildRegistryEndpointHelp = (server: string): HelpTable => ({
   },
 })
 
-const mirrors: HelpTable = {
+const mirrorsHelp: HelpTable = {
   '': { title: 'Mirrors', help: 'Alternative servers to pull images from, by registry, such as docker.io.' },
   '*': { title: 'Mirror', help: 'Servers for the images of one registry.' },
   ...nestHelp('*', buildRegistryEndpointHelp('Server to use if none of the hosts responds.')),
@@ -32,7 +32,7 @@ const mirrors: HelpTable = {
   ),
 }
 
-const credentials: HelpTable = {
+const registryCredentialsHelp: HelpTable = {
   '': { title: 'Credentials', help: 'Credentials for containerd, by registry.' },
   '*': {
     title: 'Credentials of a registry',
@@ -51,7 +51,7 @@ const credentials: HelpTable = {
 }
 
 /** The container runtime of a node. */
-const containerd: HelpTable = {
+const containerdHelp: HelpTable = {
   '': { title: 'containerd', help: 'The container runtime of the node.' },
   enabled: {
     title: 'Install containerd',
@@ -70,20 +70,20 @@ const containerd: HelpTable = {
     title: 'Configuration path',
     help: "Directory of containerd's registry configuration.",
   },
-  ...nestHelp('registry.mirrors', mirrors),
-  ...nestHelp('registry.auth', credentials),
+  ...nestHelp('registry.mirrors', mirrorsHelp),
+  ...nestHelp('registry.auth', registryCredentialsHelp),
 }
 
-/** Taints of nodes. `nodes` as in "One taint of nodes in the pool". */
-const buildTaintsHelp = (nodes: string): HelpTable => ({
-  '': { title: 'Taints', help: `Keep pods without a matching toleration off ${nodes}.` },
-  '[]': { title: 'Taint', help: `One taint of ${nodes}.` },
+/** Builds the help for the taints of some nodes, which are named by a phrase such as "nodes in the pool". */
+const buildTaintsHelp = (nodesPhrase: string): HelpTable => ({
+  '': { title: 'Taints', help: `Keep pods without a matching toleration off ${nodesPhrase}.` },
+  '[]': { title: 'Taint', help: `One taint of ${nodesPhrase}.` },
   '[].key': { title: 'Key', help: 'Key of the taint, which tolerations must match.' },
   '[].value': { title: 'Value', help: 'Value of the taint. Can be empty.' },
   '[].effect': { title: 'Effect', help: 'NoSchedule, PreferNoSchedule or NoExecute.' },
 })
 
-const registration: HelpTable = {
+const nodeRegistrationHelp: HelpTable = {
   '': { title: 'Node registration', help: 'How the kubelet registers with the API server.' },
   criSocket: { title: 'Runtime socket', help: 'Socket of the container runtime that the kubelet uses.' },
   imagePullPolicy: {
@@ -104,9 +104,9 @@ const registration: HelpTable = {
   ...nestHelp('taints', buildTaintsHelp('the node that joins')),
 }
 
-/** How a machine becomes a node. `nodes` as in "How … joins the cluster". */
-export const buildJoinNodeHelp = (nodes: string): HelpTable => ({
-  '': { title: 'Joining', help: `How ${nodes} joins the cluster.` },
+/** Builds the help for how a machine becomes a node. It is named by a phrase such as "a private node". */
+export const buildJoinNodeHelp = (machinePhrase: string): HelpTable => ({
+  '': { title: 'Joining', help: `How ${machinePhrase} joins the cluster.` },
   preInstallCommands: {
     title: 'Commands before the installation',
     help: 'Shell commands that run before the container runtime and kubelet are installed.',
@@ -121,8 +121,8 @@ export const buildJoinNodeHelp = (nodes: string): HelpTable => ({
     help: 'Path on the node of the CA certificate for the API server.',
   },
   skipPhases: { title: 'Skipped phases', help: 'Phases of kubeadm join to skip.' },
-  ...nestHelp('containerd', containerd),
-  ...nestHelp('nodeRegistration', registration),
+  ...nestHelp('containerd', containerdHelp),
+  ...nestHelp('nodeRegistration', nodeRegistrationHelp),
 })
 
 /** Conditions that choose among the node types of a provider. */
@@ -138,7 +138,7 @@ export const nodeTypeSelectorHelp: HelpTable = {
   '[].values': { title: 'Values', help: 'The values to compare with.' },
 }
 
-const disruption: HelpTable = {
+const disruptionHelp: HelpTable = {
   '': { title: 'Disruption', help: 'When nodes are removed to save resources, and how many at once.' },
   consolidateAfter: {
     title: 'Wait',
@@ -171,7 +171,7 @@ const disruption: HelpTable = {
 }
 
 /** Settings of both kinds of pools. */
-const pool: HelpTable = {
+const commonPoolHelp: HelpTable = {
   name: { title: 'Name', help: 'Unique name of the pool.' },
   profile: { title: 'Profile', help: 'Platform node profile for the nodes in the pool.' },
   nodeLabels: { title: 'Node labels', help: 'Labels for the nodes in the pool.' },
@@ -183,14 +183,14 @@ const pool: HelpTable = {
   ...nestHelp('nodeTypeSelector', nodeTypeSelectorHelp),
 }
 
-const staticPools: HelpTable = {
+const staticPoolsHelp: HelpTable = {
   '': { title: 'Static pools', help: 'Pools with a fixed number of nodes.' },
   '[]': { title: 'Static pool', help: 'One pool with a fixed number of nodes.' },
   '[].quantity': { title: 'Number', help: 'Number of nodes in the pool.' },
-  ...nestHelp('[]', pool),
+  ...nestHelp('[]', commonPoolHelp),
 }
 
-const dynamicPools: HelpTable = {
+const dynamicPoolsHelp: HelpTable = {
   '': {
     title: 'Dynamic pools',
     help: 'Pools that Karpenter scales with the pods that need nodes.',
@@ -202,20 +202,34 @@ const dynamicPools: HelpTable = {
   },
   '[].expireAfter': { title: 'Lifetime', help: 'Age at which a node is removed, such as 720h.' },
   '[].weight': { title: 'Weight', help: 'Priority among pools that fit. A higher weight comes first.' },
-  ...nestHelp('[].disruption', disruption),
-  ...nestHelp('[]', pool),
+  ...nestHelp('[].disruption', disruptionHelp),
+  ...nestHelp('[]', commonPoolHelp),
 }
 
 /** Settings of pools in charts 0.28 and 0.29, where each pool has its own provider and requirements. */
-const legacyPoolSettings: HelpTable = {
+const legacyPoolSettingsHelp: HelpTable = {
   provider: { title: 'Provider', help: 'Node provider that creates the nodes in the pool.' },
   ...nestHelp('requirements', nodeTypeSelectorHelp),
 }
 
-const pools: HelpTable = { ...nestHelp('static', staticPools), ...nestHelp('dynamic', dynamicPools) }
-const existsInLegacyPools = (key: string): boolean => !/\.(?:nodeTypeSelector|profile)\b/.test(key)
+const poolListsHelp: HelpTable = {
+  ...nestHelp('static', staticPoolsHelp),
+  ...nestHelp('dynamic', dynamicPoolsHelp),
+}
 
-const poolProperties = {
+/** Matches the settings that pools have only since 0.30, such as `static[].profile`, and those below them. */
+const newerPoolSettingPattern = /\.(?:nodeTypeSelector|profile)\b/
+
+/** In charts 0.28 and 0.29, the lists of pools are directly below `autoNodes`, not below a provider. */
+const legacyPoolListsHelp: HelpTable = {
+  ...Object.fromEntries(
+    Object.entries(poolListsHelp).filter(([path]) => !newerPoolSettingPattern.test(path)),
+  ),
+  ...nestHelp('static[]', legacyPoolSettingsHelp),
+  ...nestHelp('dynamic[]', legacyPoolSettingsHelp),
+}
+
+const poolPropertiesEntry = {
   title: 'Properties',
   help: 'Provider settings for the nodes in this pool, by name.',
 }
@@ -232,88 +246,13 @@ export const autoNodesHelp: HelpTable = nestHelp('privateNodes.autoNodes', {
     help: 'Name of the node provider. Each provider can be used only once.',
   },
   '[].properties': { title: 'Properties', help: 'Provider settings by name, such as a region.' },
-  ...nestHelp('[]', pools),
-  '[].static[].properties': poolProperties,
-  '[].dynamic[].properties': poolProperties,
-  ...Object.fromEntries(Object.entries(pools).filter(([key]) => existsInLegacyPools(key))),
-  ...nestHelp('static[]', legacyPoolSettings),
-  ...nestHelp('dynamic[]', legacyPoolSettings),
+  ...nestHelp('[]', poolListsHelp),
+  '[].static[].properties': poolPropertiesEntry,
+  '[].dynamic[].properties': poolPropertiesEntry,
+  ...legacyPoolListsHelp,
 })
 
-const plugin: HelpTable = {
-  '': { title: 'Plugin', help: 'One control-plane plugin.' },
-  name: {
-    title: 'Container name',
-    help: 'Name of the plugin container. Empty means the key of this entry.',
-  },
-  image: {
-    title: 'Image',
-    help: 'Full reference of the plugin image. The registry for all images is prepended.',
-  },
-  imagePullPolicy: {
-    title: 'Pull policy',
-    help: 'When a node pulls the image: IfNotPresent, Always or Never.',
-  },
-  config: { title: 'Configuration', help: 'Settings passed to the plugin.' },
-  command: {
-    title: 'Command',
-    help: 'Command of the init container. Without a command and arguments, it copies the plugin.',
-  },
-  args: {
-    title: 'Arguments',
-    help: 'Arguments of the init container. Without a command and arguments, it copies the plugin.',
-  },
-  resources: { title: 'Resources', help: 'Requests and limits of the plugin container.' },
-  securityContext: {
-    title: 'Security context',
-    help: 'User, privileges and capabilities of the plugin container.',
-  },
-  volumeMounts: {
-    title: 'Volume mounts',
-    help: 'Mounts of the container, replacing the one that the plugin is copied to.',
-  },
-  rbac: { title: 'Permissions', help: 'What the plugin allows the control plane to do in the host cluster.' },
-  ...nestHelp('rbac.role', buildPolicyRulesHelp('Role')),
-  ...nestHelp('rbac.clusterRole', buildPolicyRulesHelp('ClusterRole')),
-}
-
-/** Settings that only older kinds of plugins have. */
-const legacyPluginSettings: HelpTable = {
-  version: {
-    title: 'Kind',
-    help: 'With v2, the plugin is copied into the control plane. Any other kind runs as a sidecar.',
-  },
-  command: { title: 'Command', help: 'Command of the container.' },
-  args: { title: 'Arguments', help: 'Arguments of the container.' },
-  volumeMounts: { title: 'Volume mounts', help: 'Mounts of the plugin container.' },
-  optional: { title: 'Optional', help: 'Lets the control plane start without waiting for the plugin.' },
-  workingDir: { title: 'Working directory', help: 'Directory that the sidecar starts in.' },
-  env: { title: 'Environment variables', help: 'Variables added to the sidecar.' },
-  envFrom: {
-    title: 'Variables from objects',
-    help: 'ConfigMaps and Secrets whose entries become environment variables of the sidecar.',
-  },
-  lifecycle: { title: 'Lifecycle', help: 'Hooks that run after the sidecar starts and before it stops.' },
-  livenessProbe: { title: 'Liveness probe', help: 'The sidecar is restarted if this check fails.' },
-  readinessProbe: {
-    title: 'Readiness probe',
-    help: 'The pod receives no requests while this check fails.',
-  },
-  startupProbe: { title: 'Startup probe', help: 'Delays the other probes until the sidecar has started.' },
-}
-
-/** Plugins of the control plane. */
-export const pluginsHelp: HelpTable = {
-  plugins: { title: 'Plugins', help: 'Plugins that init containers copy into the control plane, by name.' },
-  ...nestHelp('plugins.*', plugin),
-  plugin: {
-    title: 'Plugins (older key)',
-    help: 'Plugins of older kinds, by name. Add new ones under plugins.',
-  },
-  ...nestHelp('plugin.*', { ...plugin, ...legacyPluginSettings }),
-}
-
-const autoUpgrade: HelpTable = {
+const autoUpgradeHelp: HelpTable = {
   '': { title: 'Automatic upgrade', help: 'Upgrades nodes to the Kubernetes version of the control plane.' },
   enabled: {
     title: 'Upgrade nodes',
@@ -351,7 +290,7 @@ const autoUpgrade: HelpTable = {
   },
 }
 
-const loadBalancer: HelpTable = {
+const nodeLoadBalancerHelp: HelpTable = {
   '': { title: 'Load balancer', help: 'How each node spreads its requests over the control-plane replicas.' },
   enabled: {
     title: 'Balance on the node',
@@ -390,10 +329,10 @@ export const privateNodesHelp: HelpTable = nestHelp('privateNodes', {
     title: 'Cgroup driver',
     help: 'How kubelets manage cgroups, such as systemd.',
   },
-  ...nestHelp('autoUpgrade', autoUpgrade),
+  ...nestHelp('autoUpgrade', autoUpgradeHelp),
   daemon: { title: 'Node daemon', help: 'A vCluster helper process on every private node.' },
   'daemon.enabled': { title: 'Run the daemon', help: 'Deploys the helper process to private nodes.' },
-  ...nestHelp('daemon.controlPlaneLoadBalancer', loadBalancer),
+  ...nestHelp('daemon.controlPlaneLoadBalancer', nodeLoadBalancerHelp),
   ...nestHelp('joinNode', buildJoinNodeHelp('a private node')),
   vpn: { title: 'VPN', help: 'Connects nodes and the control plane across separate networks.' },
   'vpn.enabled': {

@@ -1,57 +1,76 @@
 import type { HelpTable } from '../form/step.ts'
 
 // Builds the help texts for structures that occur in several places of the values, such as label selectors
-// and volume mounts. Most parameters are words that are inserted into the sentences. Each table maps the
-// dotted path of a setting to its title and help. `[]` stands for a list item, and the key `''` for the
-// section itself. `nestHelp(path, table)` puts a table below a path.
+// and volume mounts. Most parameters are words that are inserted into the sentences.
+//
+// Each table maps the dotted path of a setting to its title and help. `[]` stands for a list item. A table
+// with the key `''` describes a section without naming it, and the caller gives it a path with `nestHelp`.
+// The other tables are spread into the section that has their keys.
 
-/** Location of a product's API in the host cluster. `usual` as in "Empty means …". */
-export const buildApiServiceHelp = (name: string, defaultLocation: string): HelpTable => ({
+/**
+ * Moves a table below a path. Below `a`, the key `b` becomes `a.b`, `[].b` becomes `a[].b`, and the empty key
+ * becomes `a`.
+ */
+export function nestHelp(parentPath: string, table: HelpTable): HelpTable {
+  const nestPath = (path: string): string => {
+    const needsDot = path !== '' && !path.startsWith('[]')
+    return needsDot ? `${parentPath}.${path}` : `${parentPath}${path}`
+  }
+  return Object.fromEntries(Object.entries(table).map(([path, entry]) => [nestPath(path), entry]))
+}
+
+/**
+ * The Service of a product's API in the host cluster. `defaultLocation` is a phrase such as "virt-api in
+ * kubevirt".
+ */
+export const buildApiServiceHelp = (productName: string, defaultLocation: string): HelpTable => ({
   '': {
     title: 'API Service',
-    help: `Location of the ${name} in the host cluster. Empty means ${defaultLocation}.`,
+    help: `Location of the ${productName} in the host cluster. Empty means ${defaultLocation}.`,
   },
-  service: { title: 'Service', help: `Service of the ${name} in the host cluster.` },
-  'service.name': { title: 'Name', help: `Name of the ${name} Service.` },
-  'service.namespace': { title: 'Namespace', help: `Namespace of the ${name} Service.` },
-  'service.port': { title: 'Port', help: `Port of the ${name} Service.` },
+  service: { title: 'Service', help: `Service of the ${productName} in the host cluster.` },
+  'service.name': { title: 'Name', help: `Name of the ${productName} Service.` },
+  'service.namespace': { title: 'Namespace', help: `Namespace of the ${productName} Service.` },
+  'service.port': { title: 'Port', help: `Port of the ${productName} Service.` },
 })
 
 /**
- * Settings of pods that vCluster deploys into the virtual cluster. `name` as in "Taints that the pods of …
- * tolerate".
+ * The settings of pods that vCluster deploys into the virtual cluster, for a component such as "kube-proxy".
  */
-export const buildDeployedPodsHelp = (name: string): HelpTable => ({
+export const buildDeployedPodsHelp = (componentName: string): HelpTable => ({
   image: {
     title: 'Image',
-    help: `Full reference of the image for ${name}. If empty, vCluster chooses the image.`,
+    help: `Full reference of the image for ${componentName}. If empty, vCluster chooses the image.`,
   },
   imagePullPolicy: {
     title: 'Pull policy',
-    help: `When a node pulls the image of ${name}: IfNotPresent, Always or Never.`,
+    help: `When a node pulls the image of ${componentName}: IfNotPresent, Always or Never.`,
   },
-  nodeSelector: { title: 'Node selector', help: `Labels that a node must have to run ${name}.` },
-  priorityClassName: { title: 'Priority class', help: `Priority class of the pods of ${name}.` },
-  tolerations: { title: 'Tolerations', help: `Taints that the pods of ${name} tolerate.` },
-  extraEnv: { title: 'Environment variables', help: `Variables added to the container of ${name}.` },
-  extraArgs: { title: 'Extra arguments', help: `Flags added to the command of ${name}, one per entry.` },
+  nodeSelector: { title: 'Node selector', help: `Labels that a node must have to run ${componentName}.` },
+  priorityClassName: { title: 'Priority class', help: `Priority class of the pods of ${componentName}.` },
+  tolerations: { title: 'Tolerations', help: `Taints that the pods of ${componentName} tolerate.` },
+  extraEnv: { title: 'Environment variables', help: `Variables added to the container of ${componentName}.` },
+  extraArgs: {
+    title: 'Extra arguments',
+    help: `Flags added to the command of ${componentName}, one per entry.`,
+  },
 })
 
-/** A selector with labels only. `help` describes the whole selector. */
-export const buildLabelMapHelp = (objects: string, help: string): HelpTable => ({
-  selector: { title: 'Selector', help },
-  'selector.labels': { title: 'Labels', help: `Selects only ${objects} with all of these labels.` },
+/** The keys `selector` and `selector.labels`: vCluster's own simple selector, which has no expressions. */
+export const buildLabelMapHelp = (pluralName: string, selectorHelp: string): HelpTable => ({
+  selector: { title: 'Selector', help: selectorHelp },
+  'selector.labels': { title: 'Labels', help: `Selects only ${pluralName} with all of these labels.` },
 })
 
 interface SelectorTexts {
   readonly title?: string
-  /** As in "Selects only StorageClasses with …". */
+  /** What is selected, such as "StorageClasses". */
   readonly objects: string
   /** A sentence about the whole selector. */
   readonly help: string
 }
 
-/** A Kubernetes label selector. */
+/** A Kubernetes label selector, with `matchLabels` and `matchExpressions`. */
 export const buildLabelSelectorHelp = ({ title = 'Selector', objects, help }: SelectorTexts): HelpTable => ({
   '': { title, help },
   matchLabels: { title: 'Labels', help: `Selects only ${objects} with all of these labels.` },
@@ -69,7 +88,7 @@ export const buildLabelSelectorHelp = ({ title = 'Selector', objects, help }: Se
 })
 
 interface MetadataOwner {
-  /** As in "Labels of the Ingress". */
+  /** The name of the object in a sentence, such as "Ingress" or "service account". */
   readonly object: string
   /** Which annotation applies if a global one has the same key. The chart's templates differ in this. */
   readonly wins: 'own' | 'global'
@@ -88,10 +107,10 @@ export const buildMetadataHelp = ({ object, wins }: MetadataOwner): HelpTable =>
 })
 
 /** Which objects of the host cluster are synced, and under which names. */
-export const buildNameMappingsHelp = (objects: string): HelpTable => ({
+export const buildNameMappingsHelp = (pluralName: string): HelpTable => ({
   mappings: {
     title: 'Mappings',
-    help: `Which ${objects} of the host cluster are synced, and to where in the virtual cluster.`,
+    help: `Which ${pluralName} of the host cluster are synced, and to where in the virtual cluster.`,
   },
   'mappings.byName': {
     title: 'By name',
@@ -99,31 +118,23 @@ export const buildNameMappingsHelp = (objects: string): HelpTable => ({
   },
 })
 
-/**
- * Moves help below a path. An empty key stands for the path itself, and a key that starts with `[]` for its
- * items.
- */
-export const nestHelp = (parentPath: string, help: HelpTable): HelpTable =>
-  Object.fromEntries(
-    Object.entries(help).map(([key, entry]) => [
-      key === '' || key.startsWith('[]') ? `${parentPath}${key}` : `${parentPath}.${key}`,
-      entry,
-    ]),
-  )
-
 interface TrafficDirection {
-  /** `the control plane` or `workloads`. */
+  /** Whose traffic the rules are about: "the control plane" or "workloads". */
   readonly who: string
   readonly key: 'ingress' | 'egress'
 }
 
-const buildPeerHelp = (peerState: string): HelpTable => ({
+/**
+ * The other end of a NetworkPolicy rule. `accessPhrase` is "allowed in" for a source, and "reachable" for a
+ * destination.
+ */
+const buildPeerHelp = (accessPhrase: string): HelpTable => ({
   ...nestHelp(
     'podSelector',
     buildLabelSelectorHelp({
       title: 'Pods',
       objects: 'pods',
-      help: `Pods that are ${peerState}, by their labels.`,
+      help: `Pods that are ${accessPhrase}, by their labels.`,
     }),
   ),
   ...nestHelp(
@@ -131,15 +142,15 @@ const buildPeerHelp = (peerState: string): HelpTable => ({
     buildLabelSelectorHelp({
       title: 'Namespaces',
       objects: 'namespaces',
-      help: `Namespaces whose pods are ${peerState}, by their labels.`,
+      help: `Namespaces whose pods are ${accessPhrase}, by their labels.`,
     }),
   ),
-  ipBlock: { title: 'IP range', help: `Addresses that are ${peerState}; not together with selectors.` },
+  ipBlock: { title: 'IP range', help: `Addresses that are ${accessPhrase}; not together with selectors.` },
   'ipBlock.cidr': { title: 'CIDR', help: 'The range, such as 10.20.0.0/16.' },
   'ipBlock.except': { title: 'Exceptions', help: 'Parts of the range that stay blocked.' },
 })
 
-const ports: HelpTable = {
+const networkPortsHelp: HelpTable = {
   '': { title: 'Ports', help: 'Ports that the rule allows. Empty means all ports.' },
   '[]': { title: 'Port', help: 'One port, or a range of ports.' },
   '[].port': { title: 'Port', help: 'Number or name of the port, or the first number of a range.' },
@@ -151,7 +162,7 @@ const ports: HelpTable = {
 export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): HelpTable => {
   const isIngress = key === 'ingress'
   const peersKey = isIngress ? 'from' : 'to'
-  const peerState = isIngress ? 'allowed in' : 'reachable'
+  const accessPhrase = isIngress ? 'allowed in' : 'reachable'
   return nestHelp(key, {
     '': {
       title: isIngress ? 'Incoming traffic' : 'Outgoing traffic',
@@ -165,20 +176,20 @@ export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): HelpTable
     },
     [`[].${peersKey}`]: {
       title: isIngress ? 'Sources' : 'Destinations',
-      help: `Pods and addresses that are ${peerState}. Empty means all of them.`,
+      help: `Pods and addresses that are ${accessPhrase}. Empty means all of them.`,
     },
     [`[].${peersKey}[]`]: {
       title: isIngress ? 'Source' : 'Destination',
       help: 'Pods, namespaces or addresses. With both selectors, only matching pods in matching namespaces.',
     },
-    ...nestHelp(`[].${peersKey}[]`, buildPeerHelp(peerState)),
-    ...nestHelp('[].ports', ports),
+    ...nestHelp(`[].${peersKey}[]`, buildPeerHelp(accessPhrase)),
+    ...nestHelp('[].ports', networkPortsHelp),
   })
 }
 
-/** Patches that change single fields during sync. `objects` is a plural. */
-export const buildPatchesHelp = (objects: string): HelpTable => ({
-  patches: { title: 'Patches', help: `Rules that change single fields of ${objects} during sync.` },
+/** Patches that change single fields during sync, for objects such as "Ingresses". */
+export const buildPatchesHelp = (pluralName: string): HelpTable => ({
+  patches: { title: 'Patches', help: `Rules that change single fields of ${pluralName} during sync.` },
   'patches[]': {
     title: 'Patch',
     help: 'One field and how it changes: through an expression, as a reference or as labels.',
@@ -223,15 +234,15 @@ export const buildPatchesHelp = (objects: string): HelpTable => ({
   },
 })
 
-/** A list of RBAC rules. `role` as in "added to the Role of the control plane". */
-export const buildPolicyRulesHelp = (role: string): HelpTable => ({
+/** The RBAC rules that a plugin adds to the "Role" or "ClusterRole" of the control plane. */
+export const buildPolicyRulesHelp = (roleKind: string): HelpTable => ({
   '': {
-    title: `Extra permissions in the ${role}`,
-    help: `Permissions that the plugin adds to the ${role} of the control plane.`,
+    title: `Extra permissions in the ${roleKind}`,
+    help: `Permissions that the plugin adds to the ${roleKind} of the control plane.`,
   },
   extraRules: {
     title: 'Extra rules',
-    help: `Rules added to the control plane's ${role} in the host cluster.`,
+    help: `Rules added to the control plane's ${roleKind} in the host cluster.`,
   },
   'extraRules[]': { title: 'Rule', help: 'Allowed operations on resources.' },
   'extraRules[].apiGroups': {
@@ -253,54 +264,62 @@ export const buildPolicyRulesHelp = (role: string): HelpTable => ({
   },
 })
 
-/** Requests and limits of a container. `container` as in "Resource requests and limits of …". */
-export const buildResourcesHelp = (container: string): HelpTable => ({
-  '': { title: 'Resources', help: `Resource requests and limits of ${container}.` },
+/** The requests and limits of what a phrase such as "each CoreDNS pod" names. */
+export const buildResourcesHelp = (containerPhrase: string): HelpTable => ({
+  '': { title: 'Resources', help: `Resource requests and limits of ${containerPhrase}.` },
   requests: {
     title: 'Requests',
-    help: `CPU, memory and ephemeral storage that the scheduler reserves for ${container}.`,
+    help: `CPU, memory and ephemeral storage that the scheduler reserves for ${containerPhrase}.`,
   },
   limits: {
     title: 'Limits',
-    help: `Maximum CPU, memory and ephemeral storage of ${container}. Must not be lower than the requests.`,
+    help: `Maximum CPU, memory and ephemeral storage of ${containerPhrase}. Must not be lower than the requests.`,
   },
 })
 
-/** A service account in the host namespace. `user` as in "Account in the host namespace for the …". */
-export const buildServiceAccountHelp = (user: string, prefix: string): HelpTable => ({
-  '': { title: 'Service account', help: `Account in the host namespace for the ${user}.` },
+interface ServiceAccountTexts {
+  /** What runs under the account, such as "control plane". */
+  readonly usedBy: string
+  /** What precedes the release name in the default name of the account, such as `vc-`. */
+  readonly defaultNamePrefix: string
+}
+
+/** A service account in the host namespace. */
+export const buildServiceAccountHelp = ({ usedBy, defaultNamePrefix }: ServiceAccountTexts): HelpTable => ({
+  '': { title: 'Service account', help: `Account in the host namespace for the ${usedBy}.` },
   enabled: {
     title: 'Create the account',
-    help: `Creates the account for the ${user}. If off, enter the name of an existing account.`,
+    help: `Creates the account for the ${usedBy}. If off, enter the name of an existing account.`,
   },
-  name: { title: 'Name', help: `Name of the account. Empty means ${prefix} followed by the release name.` },
+  name: {
+    title: 'Name',
+    help: `Name of the account. Empty means ${defaultNamePrefix} followed by the release name.`,
+  },
   'imagePullSecrets[]': { title: 'Pull secret', help: 'One Secret with credentials for an image registry.' },
   'imagePullSecrets[].name': { title: 'Secret', help: 'Name of the Secret in the host namespace.' },
   ...buildMetadataHelp({ object: 'service account', wins: 'own' }),
 })
 
-interface SectionTexts {
+interface SectionWithSwitchTexts {
   readonly title: string
-  /** A sentence about the section. */
   readonly about: string
-  /** Title of the switch: `Deploy MetalLB`. */
+  /** A text such as "Deploy MetalLB". */
   readonly action: string
-  /** A sentence about the switch. */
   readonly effect: string
 }
 
-/** A section and its switch. */
-export const buildSwitchHelp = ({ title, about, action, effect }: SectionTexts): HelpTable => ({
+/** A section and its switch, the setting `enabled`. */
+export const buildSwitchHelp = ({ title, about, action, effect }: SectionWithSwitchTexts): HelpTable => ({
   '': { title, help: about },
   enabled: { title: action, help: effect },
 })
 
 interface SyncedKindTexts {
   readonly title: string
-  /** Plural, as in "How … are synced": `Ingresses`. */
+  /** The name of the kind in a sentence, such as "Ingresses". */
   readonly objects: string
+  /** Whether the objects are synced to or from the host cluster. */
   readonly direction: 'to' | 'from'
-  /** A sentence about the switch. */
   readonly enabled: string
 }
 
@@ -317,27 +336,27 @@ export const buildSyncedKindHelp = ({ title, objects, direction, enabled }: Sync
   ...buildPatchesHelp(objects),
 })
 
-/** One mount of a list. `container` as in "the control-plane container". */
-export const buildVolumeMountsHelp = (container: string): HelpTable => ({
-  '[]': { title: 'Mount', help: `One volume and where it is mounted in ${container}.` },
+/** The items of a list of volume mounts, in what a phrase such as "the control-plane container" names. */
+export const buildVolumeMountsHelp = (containerPhrase: string): HelpTable => ({
+  '[]': { title: 'Mount', help: `One volume and where it is mounted in ${containerPhrase}.` },
   '[].name': { title: 'Volume', help: 'Name of the volume. It must be one of the volumes of the pod.' },
   '[].mountPath': {
     title: 'Mount path',
-    help: `Directory or file in ${container}. It must not contain a colon.`,
+    help: `Directory or file in ${containerPhrase}. It must not contain a colon.`,
   },
   '[].subPath': { title: 'Sub-path', help: 'Mounts only this path of the volume instead of its root.' },
   '[].subPathExpr': {
     title: 'Sub-path with variables',
     help: 'Same as the sub-path, but expands environment variables in the form $(NAME). Set only one of the two.',
   },
-  '[].readOnly': { title: 'Read-only', help: `Prevents ${container} from writing to the volume.` },
+  '[].readOnly': { title: 'Read-only', help: `Prevents ${containerPhrase} from writing to the volume.` },
   '[].mountPropagation': {
     title: 'Mount propagation',
     help: 'Whether later mounts below the path propagate between host and container. Empty means no propagation.',
   },
 })
 
-const client: HelpTable = {
+const webhookClientConfigHelp: HelpTable = {
   '': { title: 'Address', help: 'How to reach the webhook: a Service in the host cluster, or a URL.' },
   url: { title: 'URL', help: 'URL of a webhook that is not a Service, starting with https://.' },
   caBundle: {
@@ -351,6 +370,13 @@ const client: HelpTable = {
   'service.port': { title: 'Port', help: 'Port of the Service. The default is 443.' },
 }
 
+interface WebhookTexts {
+  readonly webhookType: 'validating' | 'mutating'
+  /** What the webhooks may do to an object, such as "change or reject". */
+  readonly allowedAction: string
+}
+
+/** One item in the `webhooks` of a webhook configuration. */
 const buildWebhookHelp = (allowedAction: string): HelpTable => ({
   '': { title: 'Webhook', help: 'One webhook and the requests that are sent to it.' },
   name: { title: 'Name', help: 'Full name of the webhook, such as policy.example.com.' },
@@ -384,16 +410,16 @@ const buildWebhookHelp = (allowedAction: string): HelpTable => ({
     title: 'Review versions',
     help: 'AdmissionReview versions that the webhook accepts, in order of preference.',
   },
-  ...nestHelp('clientConfig', client),
+  ...nestHelp('clientConfig', webhookClientConfigHelp),
 })
 
-/** A list of webhook configurations. `does` as in "that the webhook may …". */
-export const buildWebhooksHelp = (kind: string, allowedAction: string): HelpTable => ({
+/** A list of ValidatingWebhookConfigurations or MutatingWebhookConfigurations. */
+export const buildWebhooksHelp = ({ webhookType, allowedAction }: WebhookTexts): HelpTable => ({
   '': {
-    title: `Webhooks: ${kind}`,
+    title: `Webhooks: ${webhookType}`,
     help: `Configurations of webhooks that ${allowedAction} objects of the virtual cluster.`,
   },
-  '[]': { title: 'Webhook configuration', help: `One configuration with its ${kind} webhooks.` },
+  '[]': { title: 'Webhook configuration', help: `One configuration with its ${webhookType} webhooks.` },
   '[].apiVersion': {
     title: 'API version',
     help: 'API version of the configuration: admissionregistration.k8s.io/v1.',

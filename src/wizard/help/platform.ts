@@ -463,8 +463,14 @@ export const centralAdmissionHelp: HelpTable = nestHelp('policies.centralAdmissi
     title: 'Central admission',
     help: 'Admission webhooks of the host cluster that also apply in the virtual cluster and cannot be changed there.',
   },
-  ...nestHelp('validatingWebhooks', buildWebhooksHelp('validating', 'reject')),
-  ...nestHelp('mutatingWebhooks', buildWebhooksHelp('mutating', 'change or reject')),
+  ...nestHelp(
+    'validatingWebhooks',
+    buildWebhooksHelp({ webhookType: 'validating', allowedAction: 'reject' }),
+  ),
+  ...nestHelp(
+    'mutatingWebhooks',
+    buildWebhooksHelp({ webhookType: 'mutating', allowedAction: 'change or reject' }),
+  ),
   'mutatingWebhooks[].webhooks[].reinvocationPolicy': {
     title: 'Reinvocation',
     help: 'With IfNeeded, the webhook is called again if later webhooks change the object. The default is Never.',

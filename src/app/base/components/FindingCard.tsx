@@ -83,7 +83,7 @@ export function FindingNote(props: FindingMessageProps): React.JSX.Element {
           <details className={styles['why']}>
             <summary>{messages.why()}</summary>
             <p>{why}</p>
-            <FactSources docs={docs} />
+            <FactSources sources={docs} />
           </details>
         )}
       </div>

@@ -20,7 +20,7 @@ export default function AnswerConsequences({
 }: AnswerConsequencesProps): React.JSX.Element {
   const { control: controlId, before: stateBefore, after: stateAfter } = answer
   const otherChangesText = useWizard((currentState) =>
-    describeSideEffects(controlId, stepId, stateBefore, stateAfter, currentState),
+    describeSideEffects({ questionId: controlId, stepId, stateBefore, stateAfter, currentState }),
   )
   const findings = useDeepEqualSelector((state) => findCausedFindings(answer, stepId, state))
   return (

@@ -43,8 +43,10 @@ export function flushEditorText(): void {
   const text = pendingText
   pendingText = null
   const undoStepNumber = assignKeystrokeToUndoStep()
-  // A `verbatim` action changes only what the patch says, and adapts no related settings.
-  dispatch({ type: 'verbatim', patch: () => parseIntoPatch(text) }, { undoGroup: `text ${undoStepNumber}` })
+  dispatch(
+    { type: 'edit-without-follow-ups', patch: () => parseIntoPatch(text) },
+    { undoGroup: `text ${undoStepNumber}` },
+  )
   cachedPatch = null
 }
 

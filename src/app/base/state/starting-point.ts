@@ -31,8 +31,7 @@ export function chooseTeamStart({ title, values }: TeamStartingPoint): void {
 export function startOver(): void {
   setResumedWork(null)
   discardFormInputs()
-  // A `verbatim` action changes only what the patch says, and adapts no related settings.
-  dispatch({ type: 'verbatim', patch: buildResetPatch }, { onDone: forgetHistory })
+  dispatch({ type: 'edit-without-follow-ups', patch: buildResetPatch }, { onDone: forgetHistory })
 }
 
 /** Drops the text that was typed into form fields. The code of the form is loaded lazily. */

@@ -48,7 +48,7 @@ test('undo takes back a change of version that is still loading', async () => {
 test('waiting fails if an answer cannot be loaded, and works again afterwards', async () => {
   const log = vi.spyOn(console, 'error').mockImplementation(() => {})
   onTestFinished(() => log.mockRestore())
-  dispatch({ type: 'verbatim', patch: { chart: '0.1' } })
+  dispatch({ type: 'edit-without-follow-ups', patch: { chart: '0.1' } })
   await expect(waitUntilReady()).rejects.toThrow('not offered')
   await waitUntilReady()
   expect(getWizardState().config.chart).toBe('0.38')
@@ -63,7 +63,7 @@ test('only the last of several waiting answers counts', async () => {
 
 test('does not show values for a new version with another one', async () => {
   const text = 'controlPlane: {}\n'
-  dispatch({ type: 'verbatim', patch: { chart: '0.24', text } })
+  dispatch({ type: 'edit-without-follow-ups', patch: { chart: '0.24', text } })
   expect(getWizardState().config.text).toBe(defaultConfig.text)
   await waitUntilReady()
   expect(getWizardState().config).toMatchObject({ chart: '0.24', text })

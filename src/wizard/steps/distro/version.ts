@@ -97,11 +97,9 @@ export const versionQuestion: Question = {
     const migratedConfig = apply(newConfig, {
       overrides: isOlderChart ? withoutNewerSettings(overrides, catalog, targetCatalog) : overrides,
     })
-    return rewriteSavedValues(
-      migratedConfig,
-      (values) => convertOverrides(values, catalog, targetCatalog),
-      versionQuestion.id,
-    )
+    return rewriteSavedValues(migratedConfig, (values) => convertOverrides(values, catalog, targetCatalog), {
+      exceptQuestionId: versionQuestion.id,
+    })
   },
 }
 

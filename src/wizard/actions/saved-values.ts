@@ -1,0 +1,144 @@
+import {
+  apply,
+  applyEditToValues,
+  isNewerThanChart,
+  diffValues,
+  isSameJson,
+  getAtPath,
+  isUneditedManifest,
+  type Json,
+  type JsonObject,
+  type Path,
+  type PathChange,
+  toSetOrUnsetEdit,
+} from '../../core/index.ts'
+import { splitSettingIntoItems } from '../set-ups/items.ts'
+import { mergeChanges } from '../set-ups/merge.ts'
+import type { LoadedCharts } from './question-input.ts'
+import { updateSetUps } from './update-set-ups.ts'
+import type { SavedAnswer, Config } from '../../core/config.ts'
+
+// Works out which of the user's values must be saved when they leave an answer to a question, and puts those
+// values back when they return to it. For example, leaving deployed etcd removes the user's etcd flags, and
+// choosing it again does not write them, so they are saved.
+
+/** What is saved for an answer, apart from the IDs of the question and the answer. */
+export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
+
+/** The config just before and just after an answer has written its settings. */
+interface AnswerWrite {
+  readonly configBefore: Config
+  readonly configAfter: Config
+}
+
+/**
+ * Returns what must be saved to get from `writtenConfig`, which an answer gives by itself, to `userConfig`,
+ * which the user had with that answer.
+ */
+export function findValuesToSave(
+  { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
+  charts: LoadedCharts,
+): SavedValues {
+  const changes = diffValues(writtenConfig.overrides, userConfig.overrides)
+  const writtenValues = collectChangedValues(changes, 'before')
+  const userValues = collectChangedValues(changes, 'after')
+  let savedValues: SavedValues = { plain: writtenValues, wanted: userValues }
+
+  const userFacts = pickClusterFacts(userConfig)
+  if (!isSameJson(pickClusterFacts(writtenConfig), userFacts))
+    savedValues = { ...savedValues, facts: userFacts }
+  if (changes.length === 0) return savedValues
+
+  // Restoring normally updates the set-ups (features that take several settings), unless that would change
+  // the user's values. `updateSetUps` returns the same object if it changes nothing.
+  const wouldSetUpsChangeValues = updateSetUps(writtenConfig, userConfig, charts) !== userConfig
+  return wouldSetUpsChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
+}
+
+/**
+ * Merges saved values into the config that an answer has just written. Settings that the user has changed
+ * since the values were saved are kept.
+ */
+export function restoreSavedValues(
+  savedValues: SavedValues,
+  write: AnswerWrite,
+  charts: LoadedCharts,
+): Config {
+  const {
+    plain: baseValues,
+    wanted: userValues,
+    facts: userFacts,
+    isVerbatim: shouldSkipSetUps,
+  } = savedValues
+  const { configBefore, configAfter } = write
+
+  // The values may have been saved with a newer chart, unless the answer itself selects their chart.
+  const hasSwitchedChart = configAfter.chart !== configBefore.chart
+  const valuesToRestore = hasSwitchedChart
+    ? userValues
+    : dropUnsupportedSettings(userValues, configAfter.chart)
+
+  // In a conflict, a saved value wins over one that the answer has just written, but not over a user's edit.
+  // `baseValues` cannot tell the two apart: an older version of the wizard, whose answers wrote other values,
+  // may have saved them.
+  const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
+    itemKey === undefined
+      ? mayOverwriteSetting(conflict, write)
+      : mayOverwriteListItem(conflict.path, itemKey, write)
+  const overrides = mergeChanges(configAfter.overrides, baseValues, valuesToRestore, mayOverwrite)
+
+  const restoredConfig = apply(configAfter, userFacts ? { overrides, cluster: userFacts } : { overrides })
+  return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, charts)
+}
+
+/** A saved value may replace a setting that did not exist before the answer, but may not remove it. */
+function mayOverwriteSetting(
+  { path, after: savedValue }: PathChange,
+  { configBefore }: AnswerWrite,
+): boolean {
+  return savedValue !== undefined && !hasSetting(configBefore, path)
+}
+
+/**
+ * A saved list item, such as a flag or a manifest, may replace an item that the answer has added, or a
+ * manifest that the answer has generated anew.
+ */
+function mayOverwriteListItem(
+  listPath: Path,
+  itemKey: string,
+  { configBefore, configAfter }: AnswerWrite,
+): boolean {
+  const itemBefore = findListItem(configBefore, listPath, itemKey)
+  const itemAfter = findListItem(configAfter, listPath, itemKey)
+  // A missing item may come back only if there was no list from which the user could have removed it.
+  if (itemAfter === undefined) return !hasSetting(configBefore, listPath)
+  if (itemBefore === undefined) return true
+  return typeof itemAfter === 'string' && itemAfter !== itemBefore && isUneditedManifest(itemAfter)
+}
+
+function hasSetting({ overrides }: Config, path: Path): boolean {
+  return getAtPath(overrides, path) !== undefined
+}
+
+function findListItem({ overrides }: Config, listPath: Path, itemKey: string): Json | undefined {
+  const items = splitSettingIntoItems(listPath.join('.'), getAtPath(overrides, listPath))
+  return items.find(({ key }) => key === itemKey)?.elements[0]
+}
+
+/** Removes the settings that only newer charts have. */
+function dropUnsupportedSettings(values: JsonObject, chartMinor: string): JsonObject {
+  const removalsOfAllSettings = diffValues(values, {})
+  const neededRemovals = removalsOfAllSettings.filter(({ path }) => isNewerThanChart(chartMinor, path))
+  return neededRemovals.map(toSetOrUnsetEdit).reduce(applyEditToValues, values)
+}
+
+/** Builds values that contain only the changed settings, as they were before or after the changes. */
+function collectChangedValues(changes: readonly PathChange[], side: 'before' | 'after'): JsonObject {
+  const edits = changes.map((change) => toSetOrUnsetEdit({ path: change.path, after: change[side] }))
+  return edits.reduce(applyEditToValues, {})
+}
+
+function pickClusterFacts({ cluster }: Config) {
+  const { nodes, zones, tool: installer } = cluster
+  return { nodes, zones, ...(installer && { tool: installer }) }
+}
