@@ -14,7 +14,7 @@ const form = {
   steps: /src\/wizard\/steps\/field-index\.ts$/,
   choices: /src\/wizard\/actions\/perform\.ts$/,
   inputs: /src\/app\/base\/form\/(connect|field|form|text-fields|use-field)\.ts$/,
-  form: /src\/app\/(form\/StepPage|start\/Problems)\.tsx$/,
+  form: /src\/app\/(form\/StepPage|start\/StartStepFindings)\.tsx$/,
   output: /src\/app\/(output\/ValuesPane|import\/(DropHint|take-files))\.tsx?$/,
 }
 const rules = {

@@ -129,7 +129,8 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
       listActionableFindings(view).filter((finding) => finding.severity === severity).length
     for (const key of ['errors', 'warnings'] as const) {
       const total = count(key === 'errors' ? 'error' : 'warning')
-      const countBadge = (entry: string) => steps[key].filter((step) => step === entry).length
+      const stepIds = key === 'errors' ? steps.stepIdPerError : steps.stepIdPerWarning
+      const countBadge = (entry: string) => stepIds.filter((step) => step === entry).length
       expect([status[key === 'errors' ? 'errorCount' : 'warningCount'], countBadge('findings')]).toEqual([
         total,
         total,

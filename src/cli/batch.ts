@@ -7,16 +7,18 @@ import { warnIfVersionUnverified } from './built-in-charts.ts'
 // Runs `--batch`: reads one request as JSON from each line of standard input, and prints one answer for each.
 // Large batches use worker threads.
 
-const jobLoaders = {
+const lineHandlerLoaders = {
   render: async () => (await import('./render-batch.ts')).renderLines,
   lint: async () => (await import('./lint/batch.ts')).lintLines,
   plan: async () => (await import('./plan/batch.ts')).planLines,
   whatif: async () => (await import('./whatif/batch.ts')).whatifLines,
 } as const
 
-/** Answers each line of JSON with one line, in order. */
-export const answerBatch = async (job: BatchJob, lines: readonly string[]): Promise<string> =>
-  (await jobLoaders[job]())(lines)
+/** Loads the code for a job, and returns its answers to some lines. Worker threads call this, too. */
+export async function answerBatch(job: BatchJob, lines: readonly string[]): Promise<string> {
+  const answerLines = await lineHandlerLoaders[job]()
+  return answerLines(lines)
+}
 
 /**
  * Number of lines before worker threads are started. Answering these takes about as long as starting a
@@ -31,6 +33,12 @@ const linesPerChunk = 32
 const chunksPerWorker = 3
 
 /**
+ * Matches a chart version with three parts, such as `"chart": "0.36.0"`, but not `"chart": "0.36"`. It cannot
+ * match inside the values, where quotes are escaped.
+ */
+const patchVersionPattern = /"chart": ?"(?<version>[\w-]+\.\d+\.[\w.-]+)"/g
+
+/**
  * Answers each line of JSON from standard input with one line, in order. An invalid line only affects its own
  * answer.
  */
@@ -40,7 +48,7 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
   try {
     for await (const lines of readLines(io.stdin)) {
       lineCount += lines.length
-      for (const chart of findPatchReleases(lines)) await warnIfVersionUnverified(io, chart)
+      for (const version of findPatchVersions(lines)) await warnIfVersionUnverified(io, version)
       if (lineCount > maxLinesWithoutWorkers) pool ??= startPool(io, job)
       for (let i = 0; i < lines.length; i += linesPerChunk) {
         const chunk = lines.slice(i, i + linesPerChunk)
@@ -48,36 +56,37 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
         else await io.out(await answerBatch(job, chunk))
       }
     }
-    await pool?.written()
+    await pool?.waitUntilWritten()
   } finally {
     await pool?.close()
   }
 }
 
 /**
- * Finds the patch releases that the lines ask for, such as `0.36.0`, so that the main thread can print a note
- * about them: worker threads have no standard error. A pattern is enough, and faster than parsing each line
- * twice. It cannot match inside the values, where quotes are escaped.
+ * Finds the exact chart versions that the lines ask for, so that the main thread can warn about them: worker
+ * threads have no standard error. A pattern is enough, and faster than parsing each line twice.
  */
-const findPatchReleases = (lines: readonly string[]): ReadonlySet<string | undefined> =>
-  new Set(
-    lines.flatMap((line) =>
-      // The pattern matches `"chart": "0.36.0"`, but not a minor version such as `"chart": "0.36"`.
-      [...line.matchAll(/"chart": ?"([\w-]+\.\d+\.[\w.-]+)"/g)].map(([, chart]) => chart),
-    ),
-  )
+function findPatchVersions(lines: readonly string[]): ReadonlySet<string> {
+  const versions = new Set<string>()
+  for (const line of lines) {
+    for (const match of line.matchAll(patchVersionPattern)) {
+      const version = match.groups?.['version']
+      if (version !== undefined) versions.add(version)
+    }
+  }
+  return versions
+}
 
 interface OrderedWorkerPool {
   /** Queues lines, and resolves when there is room for more. */
   add(lines: readonly string[]): Promise<void>
-  /** Resolves when all answers are written. */
-  written(): Promise<void>
+  waitUntilWritten(): Promise<void>
   close(): Promise<void>
 }
 
 /**
- * Starts worker threads whose answers are written in the order of the lines. Returns null if there is only
- * one core.
+ * Starts worker threads whose answers are written in the order of the lines. Returns null if `io` cannot
+ * start threads, or if there is only one core.
  */
 function startPool(io: Io, job: BatchJob): OrderedWorkerPool | null {
   const coreCount = availableParallelism()
@@ -88,12 +97,15 @@ function startPool(io: Io, job: BatchJob): OrderedWorkerPool | null {
   let lastWrite = Promise.resolve()
   return {
     add: async (lines) => {
-      // Write these answers as soon as they are ready and all earlier ones are written.
-      lastWrite = Promise.all([pool.answer(lines), lastWrite]).then(([answers]) => io.out(answers))
+      const answersPromise = pool.answer(lines)
+      const previousWrite = lastWrite
+      // These answers are written as soon as they are ready and all earlier ones are written.
+      lastWrite = Promise.all([answersPromise, previousWrite]).then(([answers]) => io.out(answers))
       pendingWrites.push(lastWrite)
-      if (pendingWrites.length >= coreCount * chunksPerWorker) await pendingWrites.shift()
+      const isQueueFull = pendingWrites.length >= coreCount * chunksPerWorker
+      if (isQueueFull) await pendingWrites.shift()
     },
-    written: () => lastWrite,
+    waitUntilWritten: () => lastWrite,
     close: () => pool.close(),
   }
 }

@@ -16,47 +16,60 @@ export const importPackageSupport = () => import('../core/chart/package/open-pac
 
 interface SelectedChart {
   readonly version: LoadedChart
-  /** The same chart again if it is the user's own package; null for a built-in version. */
+  /**
+   * For the user's own chart, this is `chart` with the details of its package. It is null for a built-in one.
+   */
   readonly own: OpenedChartPackage | null
 }
 
-/** A path contains a slash or backslash, ends in `.tgz`, or is `.` or `..`. */
-const isChartPath = (text: string): boolean => /[/\\]|\.tgz$|^\.+$/.test(text)
+/** Matches a text that contains a slash or backslash, ends in `.tgz`, or consists of dots, such as `..`. */
+const chartPathPattern = /[/\\]|\.tgz$|^\.+$/
+
 const versionOnlyMessage = 'chart must be a version, not a file'
 
 /**
- * Rejects a path where only a version is allowed, for callers that have no files and do not use `loadChart`.
- * @throws UsageError
+ * Loads the chart for `--chart`. A path is only allowed if `io` can read charts.
+ * @throws UsageError if there is no such chart
  */
-export function rejectChartPath(text = ''): void {
-  if (isChartPath(text)) throw new UsageError(versionOnlyMessage)
+export async function loadChart(
+  io: Pick<ReadingIo, 'readChart'>,
+  versionOrPath: string,
+): Promise<SelectedChart> {
+  if (chartPathPattern.test(versionOrPath)) {
+    const userChart = await openUserChart(io, versionOrPath)
+    return { version: userChart, own: userChart }
+  }
+  return { version: await loadBuiltInChartOrThrow(versionOrPath), own: null }
 }
 
 /**
- * Loads the chart for `--chart`: a version, or a path if `io` can read charts. @throws UsageError if there is
- * no such chart
+ * Callers that cannot read files use this check if they do not call `loadChartOption`, which includes it.
+ * @throws UsageError if the chart is a path
  */
-export async function loadChart(io: Pick<ReadingIo, 'readChart'>, text: string): Promise<SelectedChart> {
-  if (isChartPath(text)) {
-    const userChart = await openUserChart(io, text)
-    return { version: userChart, own: userChart }
-  }
-  return { version: await loadBuiltInChartOrThrow(text), own: null }
+export function rejectChartPath(versionOrPath = ''): void {
+  if (chartPathPattern.test(versionOrPath)) throw new UsageError(versionOnlyMessage)
 }
 
-async function openUserChart(io: Pick<ReadingIo, 'readChart'>, path: string): Promise<OpenedChartPackage> {
+/** @throws UsageError if the chart cannot be read, or if it neither is nor contains vCluster */
+async function openUserChart(
+  io: Pick<ReadingIo, 'readChart'>,
+  filePath: string,
+): Promise<OpenedChartPackage> {
   if (!io.readChart) throw new UsageError(versionOnlyMessage)
   const { openChartPackage } = await importPackageSupport()
   try {
-    const acceptsAnyChart = false
-    return await openChartPackage(await io.readChart(path), Date.now(), { acceptsAnyChart })
+    const chartFiles = await io.readChart(filePath)
+    const nowMs = Date.now()
+    return await openChartPackage(chartFiles, nowMs)
   } catch (error) {
-    throw new UsageError(`${path}: ${getErrorMessage(error)}`, { cause: error })
+    throw new UsageError(`${filePath}: ${getErrorMessage(error)}`, { cause: error })
   }
 }
 
-/** Returns the minor version of a chart if it is built in, and otherwise the newest released one. */
+/** Returns the minor version of a chart if it is built in, and otherwise the newest stable one. */
 export function findNearestMinor({ catalog }: LoadedChart): string | undefined {
+  // Built-in minors have the form `0.36`, so only the second number of the chart's version is compared.
   const minor = `0.${parseMinorNumber(catalog.minor)}`
-  return chartMinorsNewestFirst.includes(minor) ? minor : chartMinorsNewestStableFirst[0]
+  const [newestStableMinor] = chartMinorsNewestStableFirst
+  return chartMinorsNewestFirst.includes(minor) ? minor : newestStableMinor
 }

@@ -1,5 +1,7 @@
 import type { CliCommand } from './command.ts'
 
+// The list of all commands of the command line, with their summaries for the help.
+
 /**
  * An entry in the list of commands. Its code is loaded on demand, because compiling all commands takes longer
  * than running most.
@@ -8,8 +10,8 @@ export interface ListedCommand {
   readonly name: string
   readonly summary: string
   /**
-   * Turns off the automatic redaction of output: the command prints a link or protocol messages, and handles
-   * secrets itself.
+   * Secrets in the output are normally hidden automatically. A command that prints a link or protocol
+   * messages skips that, and handles secrets itself.
    */
   readonly handlesSecrets?: true
   readonly load: () => Promise<CliCommand>
@@ -87,11 +89,16 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'completion',
     summary: 'print a completion script for bash, zsh or fish',
-    load: async () =>
-      (await import('./completion.ts')).createCompletionCommand(() =>
-        Promise.all(
-          commands.map(async ({ load, ...listed }) => ({ ...listed, options: (await load()).options })),
-        ),
-      ),
+    load: async () => (await import('./completion.ts')).createCompletionCommand(loadCommandsWithOptions),
   },
 ]
+
+/** Loads the code of every command, because a completion script needs the options of all of them. */
+function loadCommandsWithOptions() {
+  return Promise.all(
+    commands.map(async ({ name, summary, load }) => {
+      const { options } = await load()
+      return { name, summary, options }
+    }),
+  )
+}

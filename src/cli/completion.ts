@@ -4,7 +4,18 @@ import { toFlag } from './options/table.ts'
 import { readChoice } from './options/parse.ts'
 import { defineCommand } from './options/define-command.ts'
 
+// The command `completion`, which prints a script that completes commands and options in bash, zsh or fish.
+
 type CommandSummary = Pick<CliCommand, 'options'> & { readonly name: string; readonly summary: string }
+
+interface CompletedOption {
+  /** The long form with its dashes, such as `--file`. */
+  readonly flag: string
+  /** The letter of the short form, such as `f`. */
+  readonly shortName?: string | undefined
+  /** The words that may follow the option, if it only takes certain ones. */
+  readonly choices?: readonly string[] | undefined
+}
 
 const shells = ['bash', 'zsh', 'fish'] as const
 
@@ -18,6 +29,9 @@ To keep it, add that line to the shell's startup file.
 
 Exit codes: 0 success, 2 usage error.`
 
+/** These lines let zsh run the script for bash. */
+const zshPreamble = 'autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n'
+
 /**
  * Creates the command `completion`. It takes a loader for the other commands, because their list imports this
  * file.
@@ -28,77 +42,87 @@ export const createCompletionCommand = (loadCommands: () => Promise<readonly Com
     options: {},
     details,
     allowPositionals: true,
-    run: async (_, io, [name, ...others]) => {
-      if (name === undefined || others.length > 0)
+    run: async (_options, io, [shellName, ...extraArguments]) => {
+      if (shellName === undefined || extraArguments.length > 0) {
         throw new UsageError(`name one shell: ${shells.join(', ')}`)
-      const shell = readChoice('completion', name, shells)
+      }
+      const labelInErrors = 'completion'
+      const shell = readChoice(labelInErrors, shellName, shells)
       const commands = await loadCommands()
-      const preamble = shell === 'zsh' ? zshPreamble : ''
-      await io.out(shell === 'fish' ? formatFishScript(commands) : preamble + formatBashScript(commands))
+      await io.out(formatScript(shell, commands))
       return 0
     },
   })
 
-interface CompletedOption {
-  readonly flag: string
-  readonly short?: string | undefined
-  /** The words that may follow it. */
-  readonly choices?: string | undefined
+function formatScript(shell: (typeof shells)[number], commands: readonly CommandSummary[]): string {
+  if (shell === 'fish') return commands.flatMap(formatFishLines).join('')
+  const bashScript = formatBashScript(commands)
+  return shell === 'zsh' ? zshPreamble + bashScript : bashScript
 }
 
-const listOptions = ({ options }: CommandSummary): readonly CompletedOption[] => [
-  ...Object.entries(options).map(([key, declared]) => ({
+function listOptions({ options }: CommandSummary): readonly CompletedOption[] {
+  const declaredOptions = Object.entries(options).map(([key, option]) => ({
     flag: toFlag(key),
-    short: declared.short,
-    choices: declared.type === 'choice' ? declared.choices.join(' ') : undefined,
-  })),
-  { flag: '--help' },
-]
-
-/** Writes the branches of a shell `case` that offer the choices of each option. */
-const formatChoiceBranches = (command: CommandSummary): readonly string[] =>
-  listOptions(command).flatMap(({ flag, short, choices }) => {
-    const names = short === undefined ? [flag] : [flag, `-${short}`]
-    const pattern = names.map((name) => `'${command.name} ${name}'`).join(' | ')
-    return choices === undefined ? [] : [`      ${pattern}) words='${choices}' ;;\n`]
-  })
-
-/** These lines let zsh run the script for bash. */
-const zshPreamble = 'autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n'
-
-function formatFlagBranch(command: CommandSummary): string {
-  const flags = listOptions(command).map(({ flag }) => flag)
-  return `      ${command.name}) words='${flags.join(' ')}' ;;\n`
+    shortName: option.short,
+    choices: option.type === 'choice' ? option.choices : undefined,
+  }))
+  return [...declaredOptions, { flag: '--help' }]
 }
 
 /**
  * The script offers the commands as the first word, a command's flags after a `-`, and an option's choices
  * after that option. Otherwise, bash completes file names.
  */
-const formatBashScript = (commands: readonly CommandSummary[]): string => `_vcluster_wizard() {
-  local words='${commands.map(({ name }) => name).join(' ')}'
+function formatBashScript(commands: readonly CommandSummary[]): string {
+  const commandNames = commands.map(({ name }) => name).join(' ')
+  const flagBranches = commands.map(formatFlagBranch).join('\n')
+  const choiceBranches = commands.flatMap(formatChoiceBranches).join('\n')
+  // An escaped `\${…}` is a variable of the shell.
+  return `_vcluster_wizard() {
+  local words='${commandNames}'
   if [[ $COMP_CWORD -gt 1 ]]; then
     case "\${COMP_WORDS[1]}" in
-${commands.map(formatFlagBranch).join('')}    esac
+${flagBranches}
+    esac
     [[ \${COMP_WORDS[COMP_CWORD]} == -* ]] || words=''
     case "\${COMP_WORDS[1]} \${COMP_WORDS[COMP_CWORD-1]}" in
-${commands.flatMap(formatChoiceBranches).join('')}    esac
+${choiceBranches}
+    esac
   fi
   COMPREPLY=($(compgen -W "$words" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
 complete -o default -F _vcluster_wizard vcluster-wizard
 `
+}
 
-const formatFishScript = (commands: readonly CommandSummary[]): string =>
-  commands.flatMap(formatFishLines).join('')
+/** Returns a branch of a shell `case` that offers a command's flags: `completion) words='--help' ;;`. */
+function formatFlagBranch(command: CommandSummary): string {
+  const flags = listOptions(command).map(({ flag }) => flag)
+  return `      ${command.name}) words='${flags.join(' ')}' ;;`
+}
 
-/** Writes one line that offers the command, and one for each of its options. */
+/** Returns a branch for each option that has choices: `'diagnose --output') words='text json' ;;`. */
+function formatChoiceBranches(command: CommandSummary): readonly string[] {
+  const branches: string[] = []
+  for (const { flag, shortName, choices } of listOptions(command)) {
+    if (choices === undefined) continue
+    const spellings = shortName === undefined ? [flag] : [flag, `-${shortName}`]
+    const casePattern = spellings.map((spelling) => `'${command.name} ${spelling}'`).join(' | ')
+    branches.push(`      ${casePattern}) words='${choices.join(' ')}' ;;`)
+  }
+  return branches
+}
+
+/**
+ * Returns one line that offers the command, and one for each of its options. In fish's `complete`, `-n` is a
+ * condition, `-a` lists the words to offer, `-f` turns off file names, and `-x` also requires an argument.
+ */
 function formatFishLines(command: CommandSummary): readonly string[] {
   const escapedSummary = command.summary.replaceAll("'", String.raw`\'`)
   const commandLine = `complete -c vcluster-wizard -n __fish_use_subcommand -f -a ${command.name} -d '${escapedSummary}'\n`
   const optionLines = listOptions(command).map(({ flag, choices }) => {
     const optionName = flag.slice('--'.length)
-    const choiceArguments = choices === undefined ? '' : ` -x -a '${choices}'`
+    const choiceArguments = choices === undefined ? '' : ` -x -a '${choices.join(' ')}'`
     return `complete -c vcluster-wizard -n '__fish_seen_subcommand_from ${command.name}' -l ${optionName}${choiceArguments}\n`
   })
   return [commandLine, ...optionLines]

@@ -2,6 +2,7 @@ import {
   moveSettings,
   readInput,
   type ImportedRelease,
+  type ImportFailure,
   type LegacyDistro,
 } from '../core/exchange/import/index.ts'
 import {
@@ -13,13 +14,16 @@ import {
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
-import { printUnredacted } from './command.ts'
+import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toPrintableLine } from './safe-text.ts'
 import { loadChart, findNearestMinor } from './charts.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { readPathOrText } from './read-input.ts'
+
+// The command `convert`. It extracts the values from almost any file that installs vCluster, and prints them
+// as a values file for a target chart version.
 
 const distros: readonly LegacyDistro[] = ['k3s', 'k8s', 'k0s', 'eks']
 
@@ -59,93 +63,114 @@ const options = {
 /** An error lists at most this many distributions or virtual clusters to choose from. */
 const maxListedChoices = 9
 
+/**
+ * Matches the position at the start of an import error (`Line 3, column 1: `), and the request at its end.
+ */
+const positionOrRequestPattern = /^Line \d+, column \d+: | Choose one\.$/g
+
 export const convertCommand = defineCommand({
   usage,
   options,
   details,
   allowPositionals: true,
-  run: async ({ chart: version, distro, name }, io, [file, ...others]) => {
-    if (file === undefined) throw new UsageError('no file given')
-    if (others.length > 0) throw new UsageError('one file at a time')
-    const chart = version === undefined ? undefined : findNearestMinor((await loadChart(io, version)).version)
-    const source = await readPathOrText(io, file)
-    const imported = await readInput(source.text, {
+  run: async ({ chart: chartOption, distro, name: releaseName }, io, [filePath, ...extraArguments]) => {
+    if (filePath === undefined) throw new UsageError('no file given')
+    if (extraArguments.length > 0) throw new UsageError('one file at a time')
+    const requestedMinor = await resolveRequestedMinor(io, chartOption)
+    const source = await readPathOrText(io, filePath)
+    const importResult = await readInput(source.text, {
       encoding: source.encoding,
-      chart,
+      chart: requestedMinor,
       distro,
-      release: name,
+      release: releaseName,
     })
-    const result = imported.ok ? await moveSettings(imported) : imported
-    if (!result.ok) {
-      // The position and the request to choose are printed in our own form below.
-      const message = result.message.replace(/^Line \d+, column \d+: | Choose one\.$/g, '')
-      // `ambiguous` means that the distribution is unclear. Otherwise, the choices are virtual clusters.
-      const option = result.reason === 'ambiguous' ? '--distro' : '--name'
-      const hint =
-        'options' in result
-          ? ` Choose one with ${option} ${result.options.slice(0, maxListedChoices).join('|')}.`
-          : ''
-      io.err(`${source.name}:${result.line}:${result.column}: ${toPrintableLine(message)}${hint}\n`)
+    if (!importResult.ok) {
+      io.err(describeFailure(source.name, importResult))
       return 1
     }
-    io.err(describeImport(source.name, result))
-    await printUnredacted(io, await formatValuesFile(result, chart !== undefined))
+    const migratedRelease = await moveSettings(importResult)
+    io.err(describeImport(source.name, migratedRelease))
+    const valuesFile = await formatValuesFile(migratedRelease, {
+      shouldUpdateHeader: requestedMinor !== undefined,
+    })
+    await printUnredacted(io, valuesFile)
     return 0
   },
 })
 
+async function resolveRequestedMinor(
+  io: Pick<ReadingIo, 'readChart'>,
+  chartOption: string | undefined,
+): Promise<string | undefined> {
+  if (chartOption === undefined) return undefined
+  const selection = await loadChart(io, chartOption)
+  return findNearestMinor(selection.version)
+}
+
+/** Returns a line such as `values.yaml:3:1: The message. Choose one with --name a|b.` */
+function describeFailure(fileName: string, failure: ImportFailure): string {
+  // The position and the request to choose are removed, because they are printed in a form for the command
+  // line.
+  const message = toPrintableLine(failure.message.replace(positionOrRequestPattern, ''))
+  return `${fileName}:${failure.line}:${failure.column}: ${message}${formatChoiceHint(failure)}\n`
+}
+
+/** If the user must choose a distribution or one of several virtual clusters, says how. */
+function formatChoiceHint(failure: ImportFailure): string {
+  if (!('options' in failure)) return ''
+  const isDistroUnclear = failure.reason === 'ambiguous'
+  const flag = isDistroUnclear ? '--distro' : '--name'
+  const choices = failure.options.slice(0, maxListedChoices)
+  return ` Choose one with ${flag} ${choices.join('|')}.`
+}
+
 /**
- * Returns the original text if the input is a values file. Otherwise it prints all values that the input
- * sets, including those that equal a default.
+ * Returns the text of the values file. If the input is itself a values file, its text is kept. Otherwise, the
+ * text has all values that the input sets, including those that equal a default.
+ * @param shouldUpdateHeader makes the header comment of a kept text name the target version
  */
 async function formatValuesFile(
   { valuesFileText, values, targetMinor }: ImportedRelease,
-  isChartChosen: boolean,
+  { shouldUpdateHeader }: { readonly shouldUpdateHeader: boolean },
 ): Promise<string> {
   const catalog = await loadCatalog(targetMinor)
   if (valuesFileText === null) return catalog ? dumpValuesYaml(catalog, values) : ''
-  // With `--chart`, the header comment of the file must name that version.
-  const hasOtherHeader =
-    isChartChosen && !readFileHeader(valuesFileText)?.version.startsWith(`${targetMinor}.`)
-  const updatedText =
-    catalog && hasOtherHeader ? setHeaderVersion(valuesFileText, catalog.chartVersion) : valuesFileText
-  return updatedText === '' || updatedText.endsWith('\n') ? updatedText : `${updatedText}\n`
+  const needsNewHeader = shouldUpdateHeader && !hasHeaderForMinor(valuesFileText, targetMinor)
+  const text =
+    catalog && needsNewHeader ? setHeaderVersion(valuesFileText, catalog.chartVersion) : valuesFileText
+  const lacksFinalNewline = text !== '' && !text.endsWith('\n')
+  return lacksFinalNewline ? `${text}\n` : text
 }
 
-/**
- * Describes the file, with one line for each detail and note. `chart` is the version that the file reveals,
- * and `target` the version for which the values are printed.
- */
-function describeImport(
-  name: string,
-  { title, declaredChart, targetMinor, compatibleMinors: fittingMinors, release, notes }: ImportedRelease,
-): string {
-  const lines = [
-    title,
-    ...(declaredChart ? [`chart ${declaredChart.minor}: ${declaredChart.versionSource}`] : []),
-    ...(release.name === undefined ? [] : [`release ${release.name}`]),
-    ...(release.namespace === undefined ? [] : [`namespace ${release.namespace}`]),
-    `for chart ${targetMinor}; ${describeFittingVersions(fittingMinors)}`,
-    ...notes.map(
-      ({ kind, path, message }) => `${kind}: ${path.length > 0 ? `${formatPath(path)}: ` : ''}${message}`,
-    ),
-  ]
-  return lines.map((line) => `${name}: ${toPrintableLine(line)}\n`).join('')
+function hasHeaderForMinor(valuesFileText: string, minor: string): boolean {
+  const header = readFileHeader(valuesFileText)
+  return header?.version.startsWith(`${minor}.`) ?? false
 }
 
-/**
- * Says which chart versions have all the settings of the file: "charts 0.26 to 0.36, except 0.30, have all of
- * these settings".
- */
-function describeFittingVersions(fittingMinors: readonly string[]): string {
+/** Describes what was found in the file, with one line for each detail and note. */
+function describeImport(fileName: string, importedRelease: ImportedRelease): string {
+  const { title, declaredChart, targetMinor, compatibleMinors, release, notes } = importedRelease
+  const lines = [title]
+  if (declaredChart) lines.push(`chart ${declaredChart.minor}: ${declaredChart.versionSource}`)
+  if (release.name !== undefined) lines.push(`release ${release.name}`)
+  if (release.namespace !== undefined) lines.push(`namespace ${release.namespace}`)
+  lines.push(`for chart ${targetMinor}; ${describeCompatibleMinors(compatibleMinors)}`)
+  for (const { kind, path, message } of notes) {
+    const pathPrefix = path.length > 0 ? `${formatPath(path)}: ` : ''
+    lines.push(`${kind}: ${pathPrefix}${message}`)
+  }
+  return lines.map((line) => `${fileName}: ${toPrintableLine(line)}\n`).join('')
+}
+
+/** Returns a text such as "charts 0.26 to 0.36, except 0.30, have all of these settings". */
+function describeCompatibleMinors(compatibleMinors: readonly string[]): string {
   const sortedMinors = chartMinorsNewestStableFirst.toSorted(compareMinors)
-  const isFitting = (minor: string): boolean => fittingMinors.includes(minor)
-  const range = sortedMinors.slice(
-    sortedMinors.findIndex(isFitting),
-    sortedMinors.findLastIndex(isFitting) + 1,
-  )
-  if (range.length === 0) return 'no chart version has all of these settings'
-  const gaps = range.filter((minor) => !isFitting(minor))
-  const except = gaps.length > 0 ? `, except ${gaps.join(', ')},` : ''
-  return `charts ${range.at(0)} to ${range.at(-1)}${except} have all of these settings`
+  const isCompatible = (minor: string): boolean => compatibleMinors.includes(minor)
+  if (!sortedMinors.some(isCompatible)) return 'no chart version has all of these settings'
+  const firstIndex = sortedMinors.findIndex(isCompatible)
+  const lastIndex = sortedMinors.findLastIndex(isCompatible)
+  const range = sortedMinors.slice(firstIndex, lastIndex + 1)
+  const exceptions = range.filter((minor) => !isCompatible(minor))
+  const exceptClause = exceptions.length > 0 ? `, except ${exceptions.join(', ')},` : ''
+  return `charts ${range.at(0)} to ${range.at(-1)}${exceptClause} have all of these settings`
 }

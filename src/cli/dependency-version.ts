@@ -1,16 +1,19 @@
 import { type NamedFile, importClustersInBatches } from '../repositories/index.ts'
 
 /**
- * Finds the version of vCluster that a wrapper chart depends on. Returns undefined unless there is exactly
- * one. This is a separate module because it loads the code for all GitOps tools.
+ * Finds the version of vCluster that some files install. The caller passes the files of a wrapper chart,
+ * which has vCluster as a dependency. Returns undefined unless there is exactly one version.
+ *
+ * This is a separate module because it loads the code for all GitOps tools.
  */
 export async function findDependencyVersion(files: readonly NamedFile[]): Promise<string | undefined> {
   const versions = new Set<string | undefined>()
   for await (const { clusters } of importClustersInBatches(files)) {
-    for (const { tracedCluster: evaluatedCluster, importedRelease } of clusters) {
-      if (evaluatedCluster)
-        versions.add(evaluatedCluster.version?.value ?? importedRelease.declaredChart?.minor)
+    for (const { tracedCluster, importedRelease } of clusters) {
+      if (!tracedCluster) continue
+      versions.add(tracedCluster.version?.value ?? importedRelease.declaredChart?.minor)
     }
   }
-  return versions.size === 1 ? [...versions][0] : undefined
+  const [onlyVersion] = versions
+  return versions.size === 1 ? onlyVersion : undefined
 }

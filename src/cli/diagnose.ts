@@ -23,29 +23,33 @@ the command that confirms the cause. NAME, NAMESPACE and other words in capitals
 Exit codes: 0 healthy, or a failure in "helm history" is over; 1 a cause was found or is not known yet; 2 usage error, or
 the text is too long.`
 
-/** `vcluster-wizard diagnose`. */
+/** The command `diagnose`. It reads an error text from a file, or from standard input if the file is `-`. */
 export const diagnoseCommand = defineCommand({
   usage,
   options: { ...diagnoseOptions, ...teamOptions, output: defineOutputOption(['text', 'json']) },
   details,
   allowPositionals: true,
-  // `textFile` holds the text to diagnose; `-` is standard input.
-  run: async (options, io, [textFile = '-', ...others]) => {
+  run: async (options, io, [errorFilePath = '-', ...extraArguments]) => {
+    // `--print-config` only shows the options in effect, with the defaults from the team's file.
     if (options.printConfig) {
-      await printConfig(io, 'diagnose', options, await loadTeamFile(io, options, options.file?.[0]))
+      const firstValuesFilePath = options.file?.[0]
+      const teamFile = await loadTeamFile(io, options, firstValuesFilePath)
+      await printConfig(io, 'diagnose', options, teamFile)
       return 0
     }
-    if (others.length > 0) throw new UsageError('takes one file; values files follow -f')
-    const report = await runDiagnosis({ ...options, text: textFile }, io)
-    await io.out(
-      options.output === 'json'
-        ? `${toLogSafeJson(formatDiagnosisJson(report), 2)}\n`
-        : formatDiagnosis(report),
-    )
+    if (extraArguments.length > 0) throw new UsageError('takes one file; values files follow -f')
+    const report = await runDiagnosis({ ...options, text: errorFilePath }, io)
+    await io.out(options.output === 'json' ? formatAsJson(report) : formatDiagnosis(report))
     return chooseExitCode(report)
   },
 })
 
-/** An unknown cause counts as success if the failure is over (`isResolved`). */
-const chooseExitCode = ({ diagnosis }: DiagnosisReport): ExitCode =>
-  diagnosis.kind === 'healthy' || (diagnosis.kind === 'unknown' && diagnosis.isResolved) ? 0 : 1
+function formatAsJson(report: DiagnosisReport): string {
+  const indentWidth = 2
+  return `${toLogSafeJson(formatDiagnosisJson(report), indentWidth)}\n`
+}
+
+function chooseExitCode({ diagnosis }: DiagnosisReport): ExitCode {
+  const isFailureOver = diagnosis.kind === 'unknown' && diagnosis.isResolved
+  return diagnosis.kind === 'healthy' || isFailureOver ? 0 : 1
+}

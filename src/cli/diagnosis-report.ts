@@ -3,20 +3,25 @@ import {
   type Diagnosis,
   type DiagnosisInput,
   type KnownCauseDiagnosis,
+  type HealthyDiagnosis,
+  type InconclusiveDiagnosis,
+  type DiagnosedMessage,
+  type CauseAnswer,
   type SettingAtFault,
   detectDeploymentMode,
 } from '../diagnosis/index.ts'
 import type * as Api from './api.d.ts'
 
-// The result of `diagnose`, and its JSON output. `diagnosis-text.ts` has the output for people.
+// The result of the command `diagnose`, and its conversion to the public form that the JSON output and the
+// library use. `diagnosis-text.ts` has the output for people.
 
-/** What the values file says about a setting. */
+/** What is known about a setting from the user's values file. */
 export interface SettingFacts {
-  /** `vcluster.yaml:3`; null if the file does not have the setting. */
+  /** For example `vcluster.yaml:3`; null if the file does not have the setting. */
   readonly place: string | null
-  /** Titles of the findings of `lint` about it. */
+  /** The titles of the lint findings about the setting. */
   readonly findings: readonly string[]
-  /** The fix of the rule that finds the same fault. */
+  /** The title of the fix that `lint` offers for the given rule. */
   readonly fix: string | null
 }
 
@@ -24,14 +29,15 @@ export interface SettingFacts {
 export interface DiagnosisReport {
   readonly diagnosis: Exclude<Diagnosis, { readonly kind: 'too-long' }>
   readonly input: DiagnosisInput
-  /** The name of the diagnosed file, or "stdin". */
+  /** It is "stdin" for standard input. */
   readonly name: string
-  readonly describeSetting: (setting: SettingAtFault, rule: string | null) => SettingFacts
+  /** `ruleId` is the lint rule that detects the diagnosed cause in a values file, if there is one. */
+  readonly describeSetting: (setting: SettingAtFault, ruleId: string | null) => SettingFacts
 }
 
 /**
- * Builds the JSON output. Its field `answer` is `healthy`, `cause` or `unknown`. The older field `kind` is
- * kept for existing scripts, and is finer:
+ * Converts a report to the public form. Its field `answer` is the verdict: `healthy`, `cause` or `unknown`.
+ * The older field `kind` is kept for existing scripts, and is finer:
  * - `harmless`: healthy, and the text has lines that only look like errors.
  * - `nothing`: healthy, without such lines.
  * - `cause`: the cause is known.
@@ -39,40 +45,63 @@ export interface DiagnosisReport {
  * - `unknown`: we do not know the message.
  */
 export function formatDiagnosisJson(report: DiagnosisReport): Api.Diagnosis {
-  const { diagnosis, input } = report
-  // Where nothing was recognised, the output lists the symptoms from which the user can choose.
-  const buildChoiceFields = () => ({
-    symptoms: listSymptomChoices(input.release, detectDeploymentMode(input.values ?? {})),
-  })
-  if (diagnosis.kind === 'healthy') {
-    const { kind: answer, proofSentences, harmlessSymptoms } = diagnosis
-    return harmlessSymptoms.length > 0
-      ? { kind: 'harmless', answer, because: proofSentences, seen: harmlessSymptoms }
-      : { kind: 'nothing', answer, because: proofSentences, ...buildChoiceFields() }
+  const { diagnosis } = report
+  if (diagnosis.kind === 'healthy') return convertHealthy(diagnosis, report)
+  if (diagnosis.kind === 'cause') return convertKnownCause(diagnosis, report)
+  return convertInconclusive(diagnosis, report)
+}
+
+function convertHealthy(
+  { proofSentences, harmlessSymptoms }: HealthyDiagnosis,
+  report: DiagnosisReport,
+): Api.Diagnosis {
+  if (harmlessSymptoms.length > 0) {
+    return { kind: 'harmless', answer: 'healthy', because: proofSentences, seen: harmlessSymptoms }
   }
-  if (diagnosis.kind === 'cause') {
-    const { kind: answer, recognizedMessage, ...rest } = diagnosis
-    return { kind: 'cause', answer, ...addSettingLocations(recognizedMessage, report), ...rest }
+  return {
+    kind: 'nothing',
+    answer: 'healthy',
+    because: proofSentences,
+    ...buildSymptomsField(report),
   }
-  const { kind: answer, recognizedMessage: finding, ...rest } = diagnosis
-  return finding
-    ? { kind: 'unclear', answer, ...addSettingLocations(finding, report), ...rest }
-    : { kind: 'unknown', answer, ...rest, ...buildChoiceFields() }
 }
 
 /**
- * Adds two fields to each possible cause: the line of its setting in the values file, and the fix that `lint`
- * offers.
+ * The fields of the message move to the top level. The others, such as further symptoms, are copied as they
+ * are.
  */
-function addSettingLocations(
-  finding: KnownCauseDiagnosis['recognizedMessage'],
-  { describeSetting }: DiagnosisReport,
-) {
-  // `answers` are the possible causes. The first is taken apart so that the type stays a non-empty list.
-  const [first, ...others] = finding.answers
-  const addLocation = (cause: typeof first) => {
-    const facts = cause.setting && describeSetting(cause.setting, cause.rule)
-    return { ...cause, place: facts?.place ?? null, fix: facts?.fix ?? null }
+function convertKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): Api.Diagnosis {
+  const { kind: verdict, recognizedMessage, ...copiedFields } = diagnosis
+  return { kind: 'cause', answer: verdict, ...convertMessage(recognizedMessage, report), ...copiedFields }
+}
+
+/** The copied fields include the command to run next. */
+function convertInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): Api.Diagnosis {
+  const { kind: verdict, recognizedMessage, ...copiedFields } = diagnosis
+  if (recognizedMessage) {
+    return { kind: 'unclear', answer: verdict, ...convertMessage(recognizedMessage, report), ...copiedFields }
   }
-  return { ...finding, answers: [addLocation(first), ...others.map(addLocation)] as const }
+  return { kind: 'unknown', answer: verdict, ...copiedFields, ...buildSymptomsField(report) }
+}
+
+/** Where nothing was recognised, the output lists the symptoms from which the user can choose. */
+function buildSymptomsField({ input }: DiagnosisReport) {
+  return { symptoms: listSymptomChoices(input.release, detectDeploymentMode(input.values ?? {})) }
+}
+
+/** Completes the possible causes of a message, which the public form calls `answers`. */
+function convertMessage(message: DiagnosedMessage, report: DiagnosisReport) {
+  // The first cause is handled separately, so that the type stays a non-empty list.
+  const [firstCause, ...otherCauses] = message.answers
+  const causes = [
+    addPlaceAndFix(firstCause, report),
+    ...otherCauses.map((cause) => addPlaceAndFix(cause, report)),
+  ] as const
+  return { ...message, answers: causes }
+}
+
+/** Adds the file and line of the cause's setting, and the fix that `lint` offers for it. */
+function addPlaceAndFix(cause: CauseAnswer, report: DiagnosisReport) {
+  const settingInFile = cause.setting && report.describeSetting(cause.setting, cause.rule)
+  return { ...cause, place: settingInFile?.place ?? null, fix: settingInFile?.fix ?? null }
 }

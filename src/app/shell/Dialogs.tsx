@@ -2,7 +2,7 @@ import { closeDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
-// `null` means that nothing is shown while a dialog loads.
+// Nothing is shown while a dialog loads.
 const AboutDialog = createLazyComponent(
   async () => ({ default: (await import('./HelpDialogs.tsx')).AboutDialog }),
   { fallback: null },
@@ -10,14 +10,14 @@ const AboutDialog = createLazyComponent(
 const ChartDialog = createLazyComponent(() => import('../packages/ChartDialog.tsx'), { fallback: null })
 const HostDialog = createLazyComponent(() => import('../host/HostDialog.tsx'), { fallback: null })
 const SaveDialog = createLazyComponent(() => import('../export/SaveDialog.tsx'), { fallback: null })
-const ShareNote = createLazyComponent(() => import('../share/ShareNote.tsx'), { fallback: null })
+const ShareDialog = createLazyComponent(() => import('../share/ShareNote.tsx'), { fallback: null })
 const ShortcutsDialog = createLazyComponent(
   async () => ({ default: (await import('./HelpDialogs.tsx')).ShortcutsDialog }),
   { fallback: null },
 )
 const TeamDialog = createLazyComponent(() => import('../team/TeamDialog.tsx'), { fallback: null })
 
-/** The open dialog, if any. Each is loaded on first use. */
+/** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
 export function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
   return (
@@ -27,7 +27,7 @@ export function Dialogs(): React.JSX.Element {
       {dialog?.name === 'host' && <HostDialog onClose={closeDialog} />}
       {dialog?.name === 'import-running-clusters' && <HostDialog onClose={closeDialog} isForClusters />}
       {dialog?.name === 'save' && <SaveDialog parcel={dialog.parcel} onClose={closeDialog} />}
-      {dialog?.name === 'share' && <ShareNote isCopied={dialog.isCopied} onClose={closeDialog} />}
+      {dialog?.name === 'share' && <ShareDialog isCopied={dialog.isCopied} onClose={closeDialog} />}
       {dialog?.name === 'shortcuts' && <ShortcutsDialog onClose={closeDialog} />}
       {dialog?.name === 'team' && <TeamDialog onClose={closeDialog} />}
     </LazyPart>

@@ -7,12 +7,14 @@ import { aboutMessages as messages, shortcutMessages } from './messages.ts'
 
 // The dialogs "About" and "Keyboard shortcuts".
 
-/** Created by the build. */
+/** The build creates this file. */
 const licencesUrl = `${import.meta.env.BASE_URL}licences.txt`
-const marks = {
-  file: (words: string) => (
+
+/** Turns the tag `<file>` in the text about licences into a link. */
+const licenceLinkRenderers = {
+  file: (linkText: string) => (
     <a href={licencesUrl} target="_blank" rel="noreferrer">
-      {words}
+      {linkText}
     </a>
   ),
 }
@@ -31,7 +33,7 @@ export function AboutDialog({ onClose }: { readonly onClose: () => void }): Reac
         <p>{messages.terms()}</p>
         <p>{messages.privacy()}</p>
         <p>
-          <RichText text={messages.licences()} marks={marks} />
+          <RichText text={messages.licences()} marks={licenceLinkRenderers} />
         </p>
       </div>
     </Dialog>

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { t } from '../../i18n/index.ts'
-import { Menu } from '../../ui/Menu.tsx'
+import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
@@ -25,10 +25,10 @@ import {
   createComponentLoadedAfterPaint,
 } from '../base/loading/lazy-component.tsx'
 
-// The pane beside the form, with a tab for each output (the values file, the file for the tool, the manifests
-// and the comparison), and Copy and Download buttons.
+// The pane beside the form. It has Copy and Download buttons, and a tab for each output: the values file, the
+// file for the installer, the manifests and the comparison.
 
-const ValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
+const LazyValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
   fallback: <FirstValues />,
 })
 const ManifestsPane = createLazyComponent(() => import('../output/manifests/ManifestsPane.tsx'))
@@ -36,60 +36,84 @@ const ToolPane = createLazyComponent(() => import('../output/ToolPane.tsx'))
 const YourFilesPane = createLazyComponent(() => import('../changes/YourFilesPane.tsx'))
 const ComparePane = createLazyComponent(() => import('../compare/ComparePane.tsx'))
 
-export function OutputPane({ size }: { readonly size: OutputPaneLayout }): React.JSX.Element {
-  const requestedTab = useOutputTab()
-  // Standalone and Docker, which have a deployment mode, render no manifests.
-  const hasManifests = useDeploymentMode() === null
-  // Until the templates have loaded, a new visitor sees the count that was computed at build time.
-  const firstVerdict = usePrecomputedResults()
-  const objectCount = useWizard(({ areRulesLoaded, view }) =>
-    areRulesLoaded ? view.manifests.length : (firstVerdict?.manifests ?? null),
-  )
-  const toolFile = useWizard(({ config }) => findToolFileName(config))
-  const { files } = useUserFiles()
-  const hasOwnFiles = useWizard(({ config }) => mayEditFiles(config, files))
-  const valuesTab = { id: 'values', title: 'values.yaml', Content: ValuesPane }
-  const tabs = [
-    valuesTab,
-    // The two `tool` tabs exclude each other: the first is for a new cluster, the second for a running one.
-    ...(toolFile === null ? [] : [{ id: 'tool', title: toolFile, mayShorten: true, Content: ToolPane }]),
-    ...(hasOwnFiles ? [{ id: 'tool', title: t`Your files`, Content: YourFilesPane }] : []),
-    ...(hasManifests
-      ? [{ id: 'manifests', title: messages.manifests(), count: objectCount, Content: ManifestsPane }]
-      : []),
-    ...(requestedTab === 'compare'
-      ? [{ id: 'compare', title: messages.compare(), Content: ComparePane }]
-      : []),
-  ]
-  // A link may name a tab of another version.
-  const { id: tab, title, Content } = tabs.find(({ id }) => id === requestedTab) ?? valuesTab
-  const widthLabel = size.mode === 'maximised' ? messages.showForm() : messages.maximise()
+interface OutputTab {
+  readonly id: string
+  readonly title: string
+  /** Allows the title to be shortened if the tabs do not fit. */
+  readonly mayShorten?: boolean
+  /** Null reserves space until the number is known. */
+  readonly count?: number | null
+  readonly Content: React.ComponentType
+}
+
+const valuesTab: OutputTab = { id: 'values', title: 'values.yaml', Content: LazyValuesPane }
+
+export function OutputPane({ layout }: { readonly layout: OutputPaneLayout }): React.JSX.Element {
+  const requestedTabId = useOutputTab()
+  const tabs = useAvailableTabs(requestedTabId)
+  // A link from another version of the wizard may name a tab that does not exist.
+  const { id: tabId, title, Content } = tabs.find(({ id }) => id === requestedTabId) ?? valuesTab
   return (
     <div className={styles['pane']}>
       <div className={styles['head']}>
-        <Tabs name="output" label={messages.output()} tabs={tabs} selected={tab} onSelect={openOutputTab} />
+        <Tabs name="output" label={messages.output()} tabs={tabs} selected={tabId} onSelect={openOutputTab} />
         <div className={styles['actions']}>
-          {tab === 'values' && <FileActions name={title} parcel="text" />}
-          {tab === 'tool' && <FileActions name={title} parcel="tool" />}
-          {tab === 'manifests' && <FileActions name={actionMessages.manifests()} parcel="manifests" />}
+          {tabId === 'values' && <FileActions name={title} parcel="text" />}
+          {tabId === 'tool' && <FileActions name={title} parcel="tool" />}
+          {tabId === 'manifests' && <FileActions name={actionMessages.manifests()} parcel="manifests" />}
           <Menu
             icon="more"
             variant="quiet"
             size="small"
             label={actionMessages.more()}
-            items={() => [
-              { title: messages.compare(), onSelect: () => openOutputTab('compare') },
-              ...(isNarrowScreen() ? [] : [{ title: widthLabel, onSelect: size.toggleMaximised }]),
-            ]}
+            items={() => listMenuItems(layout)}
           />
         </div>
       </div>
-      <TabPanel name="output" id={tab} className={styles['panel']}>
-        {tab === 'values' && <LazyDiagram />}
+      <TabPanel name="output" id={tabId} className={styles['panel']}>
+        {tabId === 'values' && <LazyDiagram />}
         <Suspense fallback={busyPlaceholder}>
           <Content />
         </Suspense>
       </TabPanel>
     </div>
   )
+}
+
+function useAvailableTabs(requestedTabId: string): readonly OutputTab[] {
+  // Standalone and Docker, which have a deployment mode, render no manifests.
+  const hasManifests = useDeploymentMode() === null
+  const manifestCount = useManifestCount()
+  const installerFileName = useWizard(({ config }) => findToolFileName(config))
+  const { files: userFiles } = useUserFiles()
+  const canEditUserFiles = useWizard(({ config }) => mayEditFiles(config, userFiles))
+
+  const tabs = [valuesTab]
+  // The next two tabs can share an ID: the first is only for a new cluster, the second only for a running
+  // one.
+  if (installerFileName !== null) {
+    tabs.push({ id: 'tool', title: installerFileName, mayShorten: true, Content: ToolPane })
+  }
+  if (canEditUserFiles) tabs.push({ id: 'tool', title: t`Your files`, Content: YourFilesPane })
+  if (hasManifests) {
+    tabs.push({ id: 'manifests', title: messages.manifests(), count: manifestCount, Content: ManifestsPane })
+  }
+  if (requestedTabId === 'compare')
+    tabs.push({ id: 'compare', title: messages.compare(), Content: ComparePane })
+  return tabs
+}
+
+/**
+ * Until the rules and templates have loaded, a new visitor sees the count that was computed at build time.
+ */
+function useManifestCount(): number | null {
+  const precomputedCount = usePrecomputedResults()?.manifests ?? null
+  return useWizard(({ areRulesLoaded, view }) => (areRulesLoaded ? view.manifests.length : precomputedCount))
+}
+
+function listMenuItems(layout: OutputPaneLayout): readonly MenuItem[] {
+  const compareItem = { title: messages.compare(), onSelect: () => openOutputTab('compare') }
+  if (isNarrowScreen()) return [compareItem]
+  const toggleTitle = layout.mode === 'maximised' ? messages.showForm() : messages.maximise()
+  return [compareItem, { title: toggleTitle, onSelect: layout.toggleMaximised }]
 }

@@ -9,129 +9,146 @@ import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
-// The bar at the bottom of each step, with the overall status and the Back and Next buttons, and its variant
-// for phones.
+// The footer of each step, and its variant for phones. It says whether the configuration is ready to install,
+// and has the Back and Next buttons.
 
-const InstallFoot = createLazyComponent(() => import('../install/InstallFoot.tsx'), { fallback: null })
-const SharedFoot = createLazyComponent(() => import('../share/summary/SharedFoot.tsx'), { fallback: null })
+const InstallActions = createLazyComponent(() => import('../install/InstallFoot.tsx'), { fallback: null })
+const SharedLinkActions = createLazyComponent(() => import('../share/summary/SharedFoot.tsx'), {
+  fallback: null,
+})
 
-/**
- * Returns the overall status. Until the rules have loaded, it is the one computed at build time, and `mark`
- * has the attribute that flags it as such.
- */
-function useStatus() {
-  const firstVerdict = usePrecomputedResults()
-  const readiness = useReadiness()
-  return { ...(firstVerdict?.status ?? readiness), mark: firstVerdict && { 'data-first-verdict': true } }
+/** Matches the position after each `· `, which separates the parts of the status title. */
+const titlePartBoundaryPattern = /(?<=· )/
+
+interface FooterProps {
+  /** The view that is open: a step, or another page such as `findings`. */
+  readonly viewId: string
+  /** The step that is visible, or else the one that was visible last. */
+  readonly lastStepId: string
 }
 
-/** Shows the overall status as a link to the Findings page. */
-function Status(): React.JSX.Element {
-  const { state, title, tone, mark } = useStatus()
-  // Split the title after each `· `, into parts that are laid out separately.
-  const titleParts = title.split(/(?<=· )/).map((part) => <span key={part}>{part}</span>)
-  return (
-    <a href="#findings" className={styles['status']} data-state={state} {...mark}>
-      <VerdictLine tone={tone}>{titleParts}</VerdictLine>
-    </a>
-  )
-}
-
-interface Neighbour {
+interface LinkedStep {
   readonly id: string
   readonly title: string
 }
 
-interface FootProps {
-  readonly view: string
-  /** The step that was visible last. */
-  readonly step: string
+interface LinkedSteps {
+  readonly previousStep: LinkedStep | undefined
+  readonly nextStep: LinkedStep | undefined
+  readonly installStep: LinkedStep | undefined
 }
 
-/**
- * Returns the steps before and after a view. After the last optional step, and after a view that is not a
- * step, comes Install.
- */
-function useNeighbours({
-  view,
-  step,
-}: FootProps): Readonly<Record<'back' | 'next' | 'last', Neighbour | undefined>> {
-  const steps = useTitledSteps(view)
-  const last = steps.find(({ id }) => id === 'install')
-  const index = steps.findIndex(({ id }) => id === view)
-  if (index < 0) {
-    // Only the Findings page leads back, to the step that the user came from.
-    const back = view === 'findings' ? steps.find(({ id }) => id === step) : undefined
-    return { back, next: last, last }
-  }
-  const next = view === 'install' ? undefined : (steps[index + 1] ?? last)
-  return { back: steps[index - 1], next, last }
-}
-
-/**
- * The primary button. It leads to the next step, except on Install, and on a shared link for which the user
- * has a draft.
- */
-function NextButton({
-  view,
-  next,
-}: {
-  readonly view: string
-  readonly next: Neighbour | undefined
-}): React.JSX.Element {
-  const yours = useReceivedLink()?.yours
-  if (view === 'shared' && yours) return <SharedFoot yours={yours} />
-  return next ? (
-    <ButtonLink href={`#${next.id}`} variant="primary">
-      {messages.next(next.title)}
-    </ButtonLink>
-  ) : (
-    <InstallFoot />
-  )
-}
-
-export function StepFoot({ view, step }: FootProps): React.JSX.Element {
-  const { back, next, last } = useNeighbours({ view, step })
+export function StepFoot({ viewId, lastStepId }: FooterProps): React.JSX.Element {
+  const { previousStep, nextStep, installStep } = useLinkedSteps({ viewId, lastStepId })
+  const canSkipToInstall = viewId === 'start' && installStep !== undefined
   return (
     <>
-      <Status />
-      {view === 'start' && last && <ButtonLink href="#install">{messages.skipTo(last.title)}</ButtonLink>}
-      {back && <ButtonLink href={`#${back.id}`}>{messages.back()}</ButtonLink>}
-      <NextButton view={view} next={next} />
+      <ReadinessLink />
+      {canSkipToInstall && <ButtonLink href="#install">{messages.skipTo(installStep.title)}</ButtonLink>}
+      {previousStep && <ButtonLink href={`#${previousStep.id}`}>{messages.back()}</ButtonLink>}
+      <PrimaryAction viewId={viewId} nextStep={nextStep} />
     </>
   )
 }
 
-/** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
-export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
-  const { shortTitle, tone, mark } = useStatus()
-  const { back, next } = useNeighbours({ view, step })
+/**
+ * The footer on phones, which show either the form or the output. Its first button switches between the two.
+ */
+export function PhoneBar({ viewId, lastStepId }: FooterProps): React.JSX.Element {
+  const { readiness, precomputedAttributes } = useShownReadiness()
+  const { shortTitle, tone } = readiness
+  const { previousStep, nextStep } = useLinkedSteps({ viewId, lastStepId })
+  const isOutputShown = viewId === 'output'
+  const hasProblems = tone === 'warning' || tone === 'error'
+  const isBetweenSteps = previousStep !== undefined && nextStep !== undefined
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
-      {view === 'output' ? (
-        <ButtonLink href={`#${step}`}>
+      {isOutputShown ? (
+        <ButtonLink href={`#${lastStepId}`}>
           <Icon name="arrow-left" />
           {messages.backToForm()}
         </ButtonLink>
       ) : (
         <ButtonLink href="#output" className={styles['result']}>
           <VerdictLine tone={tone}>
-            {messages.result()} <small {...mark}>{shortTitle}</small>
+            {messages.result()} <small {...precomputedAttributes}>{shortTitle}</small>
           </VerdictLine>
         </ButtonLink>
       )}
-      {back && next && (
-        <ButtonLink href={`#${back.id}`} aria-label={messages.back()}>
+      {isBetweenSteps && (
+        <ButtonLink href={`#${previousStep.id}`} aria-label={messages.back()}>
           <Icon name="arrow-left" />
         </ButtonLink>
       )}
-      {view === 'output' && (tone === 'warning' || tone === 'error') ? (
+      {isOutputShown && hasProblems ? (
         <ButtonLink href="#findings">
           <VerdictLine tone={tone}>{shortTitle}</VerdictLine>
         </ButtonLink>
       ) : (
-        <NextButton view={view} next={next} />
+        <PrimaryAction viewId={viewId} nextStep={nextStep} />
       )}
     </nav>
+  )
+}
+
+/**
+ * Returns the steps to which the footer links. The optional steps are listed after Install, so the last of
+ * them leads back to Install. So does a view that is not a step.
+ */
+function useLinkedSteps({ viewId, lastStepId }: FooterProps): LinkedSteps {
+  const steps = useTitledSteps(viewId)
+  const installStep = steps.find(({ id }) => id === 'install')
+  const stepIndex = steps.findIndex(({ id }) => id === viewId)
+  const isStep = stepIndex >= 0
+  if (!isStep) {
+    // Only the Findings page leads back, to the step that the user came from.
+    const previousStep = viewId === 'findings' ? steps.find(({ id }) => id === lastStepId) : undefined
+    return { previousStep, nextStep: installStep, installStep }
+  }
+  const nextStep = viewId === 'install' ? undefined : (steps[stepIndex + 1] ?? installStep)
+  return { previousStep: steps[stepIndex - 1], nextStep, installStep }
+}
+
+/** Shows whether the configuration is ready to install, as a link to the Findings page. */
+function ReadinessLink(): React.JSX.Element {
+  const { readiness, precomputedAttributes } = useShownReadiness()
+  const titleParts = readiness.title.split(titlePartBoundaryPattern)
+  return (
+    <a href="#findings" className={styles['status']} data-state={readiness.state} {...precomputedAttributes}>
+      <VerdictLine tone={readiness.tone}>
+        {titleParts.map((part) => (
+          <span key={part}>{part}</span>
+        ))}
+      </VerdictLine>
+    </a>
+  )
+}
+
+/** Until the rules have loaded, the page shows a readiness from build time. An attribute flags it as such. */
+function useShownReadiness() {
+  const precomputedResults = usePrecomputedResults()
+  const liveReadiness = useReadiness()
+  if (!precomputedResults) return { readiness: liveReadiness, precomputedAttributes: {} }
+  return { readiness: precomputedResults.status, precomputedAttributes: { 'data-first-verdict': true } }
+}
+
+interface PrimaryActionProps {
+  readonly viewId: string
+  /** Undefined on the Install step. */
+  readonly nextStep: LinkedStep | undefined
+}
+
+/**
+ * Leads to the next step. Install has actions of its own, as does a shared link to a cluster of which the
+ * user has a draft.
+ */
+function PrimaryAction({ viewId, nextStep }: PrimaryActionProps): React.JSX.Element {
+  const userDraft = useReceivedLink()?.yours
+  if (viewId === 'shared' && userDraft) return <SharedLinkActions yours={userDraft} />
+  if (!nextStep) return <InstallActions />
+  return (
+    <ButtonLink href={`#${nextStep.id}`} variant="primary">
+      {messages.next(nextStep.title)}
+    </ButtonLink>
   )
 }

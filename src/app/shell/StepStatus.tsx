@@ -12,82 +12,104 @@ import {
 } from '../base/state/store.ts'
 import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
 import { useExportChoices } from '../export/choices.ts'
-import { programByTarget, listCausedSeverities, computeStepStatuses } from './step-status.ts'
+import {
+  installProgramByExportFormat,
+  listSeveritiesCausedByAnswers,
+  computeStepStatuses,
+} from './step-status.ts'
 import styles from './Steps.module.css'
+
+// What the step list shows after the title of a step: badges that count its errors, warnings and open values,
+// and a summary of its settings.
 
 const selectStepStatuses = createDeepEqualSelector(computeStepStatuses)
 
 interface StepStatusProps {
-  readonly id: string
+  readonly stepId: string
   readonly isCurrent: boolean
 }
 
-/**
- * Shown after the title of a step in the step list: badges that count its errors, missing values and
- * warnings, and a summary of its settings.
- */
-export default function StepStatus({ id, isCurrent }: StepStatusProps): React.JSX.Element {
-  const status = useDeferredSelector(selectStepStatuses)
+export default function StepStatus({ stepId, isCurrent }: StepStatusProps): React.JSX.Element {
+  const allStatuses = useDeferredSelector(selectStepStatuses)
   const isUnlicensed = useReadiness().state === 'unlicensed'
-  const invalidInputSteps = useValuesToCorrect().map(({ step }) => step)
-  const { target } = useExportChoices()
-  // The lists of the status have a step's ID once for each of its findings or missing values.
-  const countForThisStep = (stepIds: readonly string[]): number =>
-    stepIds.filter((step) => step === id).length
-  // The current step also counts the findings that its latest answers have caused on other steps.
-  const answers = useRecentAnswers()
-  const causedSeverities = useDeepEqualSelector((state) =>
-    isCurrent ? listCausedSeverities(answers, id, state) : [],
-  )
-  const errors =
-    countForThisStep(status.errors) + causedSeverities.filter((severity) => severity === 'error').length
-  const warnings =
-    countForThisStep(status.warnings) + causedSeverities.filter((severity) => severity === 'warning').length
-  const toFill = countForThisStep(status.toFill)
-  const toCorrect = countForThisStep(invalidInputSteps)
-  // Install is summarised by the number of virtual clusters (the fleet), or else by the program that applies
-  // the files.
-  const fleet = useWizard(({ config }) => getActiveFleet(config.cluster))
-  const fleetSummary =
-    fleet?.kind === 'several' ? t`${fleet.names.length} virtual clusters` : t`One for each pull request`
-  const installSummary =
-    fleet && (fleet.kind !== 'several' || fleet.names.length > 1) ? fleetSummary : programByTarget[target]
-  const summary = (id === 'install' ? installSummary : undefined) ?? status.summaries[id]
+  const stepIdPerInvalidValue = useValuesToCorrect().map(({ step }) => step)
+  const installSummary = useInstallSummary()
+  const causedCounts = useCausedFindingCounts({ stepId, isCurrent })
+
+  const countInStep = (stepIds: readonly string[]): number => stepIds.filter((id) => id === stepId).length
+  const errorCount = countInStep(allStatuses.stepIdPerError) + causedCounts.errorCount
+  const warningCount = countInStep(allStatuses.stepIdPerWarning) + causedCounts.warningCount
+  const missingCount = countInStep(allStatuses.stepIdPerMissingValue)
+  const invalidCount = countInStep(stepIdPerInvalidValue)
+  const licenceCount = isUnlicensed ? countInStep(allStatuses.stepIdPerLicenceFinding) : 0
+  const hasInstallSummary = stepId === 'install' && installSummary !== undefined
+  const summary = hasInstallSummary ? installSummary : allStatuses.summaries[stepId]
   return (
     <>
-      <Badge icon="error" count={errors} text={t`${errors} error${pluralSuffix(errors)}`} />
+      <Badge icon="error" count={errorCount} text={t`${errorCount} error${pluralSuffix(errorCount)}`} />
       <Badge
         icon="to-fill-in"
-        count={toCorrect}
-        text={toCorrect === 1 ? t`1 value to correct` : t`${toCorrect} values to correct`}
+        count={invalidCount}
+        text={invalidCount === 1 ? t`1 value to correct` : t`${invalidCount} values to correct`}
       />
       <Badge
         icon="to-fill-in"
-        count={toFill}
-        text={toFill === 1 ? t`1 value to fill in` : t`${toFill} values to fill in`}
+        count={missingCount}
+        text={missingCount === 1 ? t`1 value to fill in` : t`${missingCount} values to fill in`}
       />
-      <Badge icon="warning" count={warnings} text={t`${warnings} warning${pluralSuffix(warnings)}`} />
       <Badge
-        icon="info"
-        count={isUnlicensed ? countForThisStep(status.unlicensed) : 0}
-        text={t`Needs a licence`}
+        icon="warning"
+        count={warningCount}
+        text={t`${warningCount} warning${pluralSuffix(warningCount)}`}
       />
+      <Badge icon="info" count={licenceCount} text={t`Needs a licence`} />
       {summary !== undefined && <small className={styles['summary']}>{summary}</small>}
     </>
   )
 }
 
+/**
+ * Summarises the Install step by its fleet, which is several virtual clusters with one values file, or else
+ * by a program such as kubectl. Returns undefined if the usual summary applies.
+ */
+function useInstallSummary(): string | undefined {
+  const { target: exportFormat } = useExportChoices()
+  const fleet = useWizard(({ config }) => getActiveFleet(config.cluster))
+  const installProgram = installProgramByExportFormat[exportFormat]
+  if (!fleet) return installProgram
+  if (fleet.kind !== 'several') return t`One for each pull request`
+  const clusterCount = fleet.names.length
+  return clusterCount > 1 ? t`${clusterCount} virtual clusters` : installProgram
+}
+
+/**
+ * The current step also counts the findings that the user's latest answers there have caused on other steps.
+ */
+function useCausedFindingCounts({ stepId, isCurrent }: StepStatusProps) {
+  const recentAnswers = useRecentAnswers()
+  const severities = useDeepEqualSelector((state) =>
+    isCurrent ? listSeveritiesCausedByAnswers(recentAnswers, stepId, state) : [],
+  )
+  return {
+    errorCount: severities.filter((severity) => severity === 'error').length,
+    warningCount: severities.filter((severity) => severity === 'warning').length,
+  }
+}
+
 interface BadgeProps {
   readonly icon: 'error' | 'to-fill-in' | 'warning' | 'info'
   readonly count: number
+  /** The tooltip, which screen readers also announce. */
   readonly text: string
 }
 
-const Badge = ({ icon, count, text }: BadgeProps): React.ReactNode =>
-  count > 0 && (
+function Badge({ icon, count, text }: BadgeProps): React.JSX.Element | null {
+  if (count === 0) return null
+  return (
     <span className={styles['badge']} data-tone={icon} title={text}>
       <Icon name={icon} size={12} />
       <span aria-hidden="true">{count}</span>
       <VisuallyHidden>{text}</VisuallyHidden>
     </span>
   )
+}

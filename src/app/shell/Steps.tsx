@@ -15,128 +15,157 @@ import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/lo
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCorner = createLazyComponent(() => import('../host/HostCorner.tsx'), { fallback: null })
+const HostCheckStatus = createLazyComponent(() => import('../host/HostCorner.tsx'), { fallback: null })
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
   waitBeforeImport: waitForRulesAndTemplates,
 })
 export const preloadStepStatus = StepStatus.preload
 
-/** Until the rules have loaded, a new visitor sees the summaries that were computed at build time. */
-function Summary({ id, isCurrent }: React.ComponentProps<typeof StepStatus>): React.ReactNode {
-  const summaries = usePrecomputedResults()?.summaries
-  if (!summaries) return <StepStatus id={id} isCurrent={isCurrent} />
-  return (
-    summaries[id] && (
-      <small className={styles['summary']} data-first-verdict>
-        {summaries[id]}
-      </small>
-    )
-  )
-}
-
+/** A step, or another view to which the navigation links. */
 interface NavEntry {
   readonly id: string
   readonly title: string
   readonly isOptional?: true
 }
 
-/** The steps that apply. A running cluster has Changes in place of Start, and Apply in place of Install. */
-export function useTitledSteps(view: string): readonly NavEntry[] {
-  const isRunning = useWizard(({ config }) => config.cluster.previous !== null)
-  const titles: Readonly<Record<string, string>> = isRunning
-    ? { start: messages.changes(), install: messages.apply() }
-    : {}
-  return useSteps(view).map((step) => ({ ...step, title: titles[step.id] ?? translate(step.title) }))
-}
-
-export function StepList({ view }: { readonly view: string }): React.JSX.Element {
-  const steps = useTitledSteps(view)
+export function StepList({ currentViewId }: { readonly currentViewId: string }): React.JSX.Element {
+  const steps = useTitledSteps(currentViewId)
   const numberedSteps = steps.filter(({ isOptional }) => !isOptional)
-  const sharedEntries = useReceivedLink() ? [{ id: 'shared', title: messages.shared() }] : []
+  const optionalSteps = steps.filter(({ isOptional }) => isOptional)
+  const sharedViews = useReceivedLink() ? [{ id: 'shared', title: messages.shared() }] : []
   const otherViews = [
     { id: 'findings', title: messages.findings() },
     { id: 'settings', title: messages.allSettings() },
   ]
-  const index = numberedSteps.findIndex(({ id }) => id === view)
-  const currentEntry: NavEntry | undefined = [...sharedEntries, ...steps, ...otherViews].find(
-    ({ id }) => id === view,
-  )
-  const title = currentEntry?.isOptional
-    ? messages.optionalStep(currentEntry.title)
-    : (currentEntry?.title ?? messages.steps())
-  const [isOpen, setOpen] = useState(false)
-  const nav = useDismissal(isOpen, setOpen)
-  const chooseCurrentKind = (entry: NavEntry): 'step' | 'page' => (steps.includes(entry) ? 'step' : 'page')
-  const renderItem = (entry: NavEntry): React.JSX.Element => (
-    <li key={entry.id}>
-      <a href={`#${entry.id}`} aria-current={entry === currentEntry ? chooseCurrentKind(entry) : undefined}>
-        <span className={styles['title']}>{entry.title}</span>{' '}
-        <LazyPart shouldHideInlineError>
-          <Summary id={entry.id} isCurrent={entry === currentEntry} />
-        </LazyPart>
-      </a>
-    </li>
+  const currentEntry = [...sharedViews, ...steps, ...otherViews].find(({ id }) => id === currentViewId)
+  const { navRef, isOpen, toggle } = useDropdownList()
+  const renderEntry = (entry: NavEntry): React.JSX.Element => (
+    <NavItem key={entry.id} entry={entry} isStep={steps.includes(entry)} isCurrent={entry === currentEntry} />
   )
   return (
-    <nav ref={nav} aria-label={messages.steps()} className={styles['nav']}>
-      <Button iconEnd="chevron-down" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {index < 0 ? title : messages.stepOf(title, index + 1, numberedSteps.length)}
+    <nav ref={navRef} aria-label={messages.steps()} className={styles['nav']}>
+      <Button iconEnd="chevron-down" aria-expanded={isOpen} onClick={toggle}>
+        {formatToggleLabel(currentEntry, numberedSteps)}
       </Button>
       <div className={styles['list']}>
-        {sharedEntries.length > 0 && <ul>{sharedEntries.map(renderItem)}</ul>}
-        <ol className={styles['steps']}>{numberedSteps.map(renderItem)}</ol>
+        {sharedViews.length > 0 && <ul>{sharedViews.map(renderEntry)}</ul>}
+        <ol className={styles['steps']}>{numberedSteps.map(renderEntry)}</ol>
         <p aria-hidden="true">{messages.optional()}</p>
         <ul className={styles['steps']} aria-label={messages.optional()}>
-          {steps.filter(({ isOptional }) => isOptional).map(renderItem)}
+          {optionalSteps.map(renderEntry)}
         </ul>
         <ul>
-          {otherViews.map(renderItem)}
-          <HostItem />
+          {otherViews.map(renderEntry)}
+          <HostClusterItem />
         </ul>
       </div>
     </nav>
   )
 }
 
-function HostItem(): React.ReactNode {
-  const host = useWizard(({ config }) => config.host)
-  const hasHostCluster = useDeploymentMode() === null
+/**
+ * Returns the steps that apply, which always include the current one. A running release has Changes in place
+ * of Start, and Apply in place of Install.
+ */
+export function useTitledSteps(currentViewId: string): readonly NavEntry[] {
+  const hasRunningRelease = useWizard(({ config }) => config.cluster.previous !== null)
+  const replacedTitlesById: Readonly<Record<string, string>> = hasRunningRelease
+    ? { start: messages.changes(), install: messages.apply() }
+    : {}
+  return useSteps(currentViewId).map((step) => ({
+    ...step,
+    title: replacedTitlesById[step.id] ?? translate(step.title),
+  }))
+}
+
+/** Labels the button that opens the list on narrow screens, for example "Start, step 1 of 5". */
+function formatToggleLabel(currentEntry: NavEntry | undefined, numberedSteps: readonly NavEntry[]): string {
+  if (!currentEntry) return messages.steps()
+  if (currentEntry.isOptional) return messages.optionalStep(currentEntry.title)
+  if (!numberedSteps.includes(currentEntry)) return currentEntry.title
+  const stepNumber = numberedSteps.indexOf(currentEntry) + 1
+  return messages.stepOf(currentEntry.title, stepNumber, numberedSteps.length)
+}
+
+interface NavItemProps {
+  readonly entry: NavEntry
+  readonly isStep: boolean
+  readonly isCurrent: boolean
+}
+
+function NavItem({ entry, isStep, isCurrent }: NavItemProps): React.JSX.Element {
+  const ariaCurrentValue = isStep ? 'step' : 'page'
   return (
-    hasHostCluster && (
-      <li>
-        <button type="button" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
-          <span>{messages.host()}</span>{' '}
-          {host ? (
-            <HostCorner host={host} />
-          ) : (
-            <span className={styles['aside']}>{messages.notChecked()}</span>
-          )}
-        </button>
-      </li>
-    )
+    <li>
+      <a href={`#${entry.id}`} aria-current={isCurrent ? ariaCurrentValue : undefined}>
+        <span className={styles['title']}>{entry.title}</span>{' '}
+        <LazyPart shouldHideInlineError>
+          <LiveOrPrecomputedStatus stepId={entry.id} isCurrent={isCurrent} />
+        </LazyPart>
+      </a>
+    </li>
   )
 }
 
-/** Focuses the opened list. Escape, a selection or a click outside closes it. */
-function useDismissal(isOpen: boolean, setOpen: (isOpen: boolean) => void): React.Ref<HTMLElement> {
-  const nav = useRef<HTMLElement>(null)
+/** Until the rules have loaded, a new visitor sees the summaries that were computed at build time. */
+function LiveOrPrecomputedStatus({
+  stepId,
+  isCurrent,
+}: React.ComponentProps<typeof StepStatus>): React.ReactNode {
+  const precomputedSummaries = usePrecomputedResults()?.summaries
+  if (!precomputedSummaries) return <StepStatus stepId={stepId} isCurrent={isCurrent} />
+  const summary = precomputedSummaries[stepId]
+  if (!summary) return null
+  return (
+    <small className={styles['summary']} data-first-verdict>
+      {summary}
+    </small>
+  )
+}
+
+/** Opens the dialog in which the user checks the configuration against their host cluster. */
+function HostClusterItem(): React.ReactNode {
+  const hostFacts = useWizard(({ config }) => config.host)
+  const hasHostCluster = useDeploymentMode() === null
+  if (!hasHostCluster) return null
+  return (
+    <li>
+      <button type="button" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
+        <span>{messages.host()}</span>{' '}
+        {hostFacts ? (
+          <HostCheckStatus host={hostFacts} />
+        ) : (
+          <span className={styles['aside']}>{messages.notChecked()}</span>
+        )}
+      </button>
+    </li>
+  )
+}
+
+/** Holds whether the list is open on a narrow screen. Opening it focuses the current entry. */
+function useDropdownList() {
+  const [isOpen, setOpen] = useState(false)
+  const navRef = useRef<HTMLElement>(null)
   useEffect(() => {
     if (!isOpen) return undefined
-    const button = nav.current?.querySelector('button')
-    nav.current?.querySelector<HTMLElement>('[aria-current]')?.focus()
-    const close = (event: Event): void => {
-      // A click on the button is left to its own handler, which toggles the list.
-      if (event instanceof KeyboardEvent) {
-        if (event.key !== 'Escape') return
-      } else if (button?.contains(event.target as Node)) return
+    const toggleButton = navRef.current?.querySelector('button')
+    navRef.current?.querySelector<HTMLElement>('[aria-current]')?.focus()
+    const closeIfRequested = (event: Event): void => {
+      if (!shouldCloseList(event, toggleButton)) return
       // The list disappears, and the focus must not go with it.
-      if (nav.current?.contains(document.activeElement)) button?.focus()
+      if (navRef.current?.contains(document.activeElement)) toggleButton?.focus()
       setOpen(false)
     }
-    const cleanup = new AbortController()
-    for (const type of ['keydown', 'click'])
-      document.addEventListener(type, close, { signal: cleanup.signal })
-    return () => cleanup.abort()
-  }, [isOpen, setOpen])
-  return nav
+    const listeners = new AbortController()
+    document.addEventListener('keydown', closeIfRequested, { signal: listeners.signal })
+    document.addEventListener('click', closeIfRequested, { signal: listeners.signal })
+    return () => listeners.abort()
+  }, [isOpen])
+  return { navRef, isOpen, toggle: () => setOpen(!isOpen) }
+}
+
+/** Escape and clicks close the list. A click on the toggle button is left to that button's own handler. */
+function shouldCloseList(event: Event, toggleButton: HTMLElement | null | undefined): boolean {
+  if (event instanceof KeyboardEvent) return event.key === 'Escape'
+  return !toggleButton?.contains(event.target as Node)
 }

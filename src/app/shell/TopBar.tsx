@@ -1,284 +1,48 @@
-import { useEffect, useRef } from 'react'
 import { getLanguageId, type LanguageId } from '../../i18n/index.ts'
 import { languages } from '../../i18n/languages.ts'
 import { Button, IconButton } from '../../ui/Button.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
-import { Kbd } from '../../ui/Text.tsx'
 import { waitForPendingLoads } from '../../ui/pending-loads.ts'
 import { stopClickPropagation, writeClipboard } from '../../ui/write-clipboard.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { reloadPage } from '../base/loading/load-failure.ts'
-import { dismissNotice, notify, isPersistentNotice, useNotice, type Notice } from '../base/state/notices.ts'
+import { notify } from '../base/state/notices.ts'
 import { isNarrowScreen } from '../base/state/output-view.ts'
 import { rememberLanguage, setTheme, useTheme } from '../base/state/preferences.ts'
 import { navigate } from '../base/routing/route.ts'
-import {
-  moveSelection,
-  leaveSearch,
-  showSearchResults,
-  useSearchQuery,
-} from '../base/routing/setting-address.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { startOver } from '../base/state/starting-point.ts'
-import { getWizardState, subscribe, useWizard } from '../base/state/store.ts'
+import { getWizardState, useWizard } from '../base/state/store.ts'
 import { messages, moreMessages } from './messages.ts'
 import styles from './TopBar.module.css'
-import { retryUntilRendered } from '../base/loading/when-rendered.ts'
+import { troubleshootViewId } from './lazy-views.ts'
+import { NoticeToast } from './NoticeToast.tsx'
+import { SettingsSearchBox } from './SettingsSearchBox.tsx'
 
-// The header of every page: the links to the three tasks, the settings search, undo and redo, Share, the More
-// menu, and the notice about the last action.
-
-/**
- * How long a notice stays if nothing is edited, and how much longer while it is hovered or focused, in
- * milliseconds.
- */
-const noticeTimeoutMs = 8000
-const noticeExtensionMs = 1000
-
-/** Result of the last action. It takes neither space nor focus and disappears, unless it needs an answer. */
-function NoticeToast(): React.JSX.Element {
-  const notice = useNotice()
-  const element = useRef<HTMLOutputElement>(null)
-  useEffect(
-    () => (notice && !isPersistentNotice(notice) ? scheduleDismissal(notice, element.current) : undefined),
-    [notice],
-  )
-  return (
-    <output ref={element} className={styles['said']} data-tone={notice?.tone}>
-      {notice && <NoticeContent notice={notice} />}
-    </output>
-  )
-}
-
-function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Element {
-  const { tone, text, subject = '', action } = notice
-  // The first occurrence of the subject is bold.
-  const [before = '', ...after] = subject === '' ? [text] : text.split(subject)
-  return (
-    <>
-      <Icon name={tone === 'info' ? 'check' : tone} size={15} />
-      <p>
-        {before}
-        {subject && <b>{subject}</b>}
-        {after.join(subject)}
-      </p>
-      {action && (
-        <Button
-          variant="link"
-          onClick={() => {
-            dismissNotice(notice)
-            action.onClick()
-          }}
-        >
-          {action.title}
-        </Button>
-      )}
-      {isPersistentNotice(notice) && (
-        <IconButton icon="close" label={messages.dismiss()} onClick={() => dismissNotice(notice)} />
-      )}
-    </>
-  )
-}
-
-/** Removes a notice after a while or with the next edit. Returns a function to cancel. */
-function scheduleDismissal(notice: Notice, element: HTMLElement | null): () => void {
-  const configAtNotice = getWizardState().config
-  const dismissUnlessHovered = (): void => {
-    if (element?.matches(':hover, :focus-within')) timer = setTimeout(dismissUnlessHovered, noticeExtensionMs)
-    else dismissNotice(notice)
-  }
-  let timer = setTimeout(dismissUnlessHovered, noticeTimeoutMs)
-  const unsubscribe = subscribe(() => {
-    if (getWizardState().config !== configAtNotice) dismissNotice(notice)
-  })
-  return () => {
-    unsubscribe()
-    clearTimeout(timer)
-  }
-}
-
-/** The current search results. */
-const listSearchResults = (): NodeListOf<HTMLElement> =>
-  document.querySelectorAll('#search-results [role="option"]')
-
-/**
- * Opens the selected result, if there is one. Returns false while the results are loading, so that it is
- * tried again.
- */
-function openSelectedResult(): boolean {
-  if (useSearchQuery.getState().text === '') return true
-  if (!document.querySelector('#search-results')) return false
-  document.querySelector<HTMLElement>('#search-results [aria-selected="true"]')?.click()
-  return true
-}
-
-const searchKeyHandlers: Readonly<Record<string, (field: HTMLElement) => void>> = {
-  // An empty search lists all settings.
-  ArrowDown: () =>
-    useSearchQuery.getState().text === ''
-      ? showSearchResults('')
-      : moveSelection(1, listSearchResults().length),
-  ArrowUp: () => moveSelection(-1, listSearchResults().length),
-  Enter: () => retryUntilRendered(openSelectedResult),
-  Escape: (field) => {
-    field.blur()
-    leaveSearch()
-  },
-}
-
-const onKeyDown = (event: React.KeyboardEvent<HTMLInputElement>): void => {
-  const handler = Object.hasOwn(searchKeyHandlers, event.key) ? searchKeyHandlers[event.key] : undefined
-  if (!handler || event.nativeEvent.isComposing) return
-  event.preventDefault()
-  handler(event.currentTarget)
-}
-
-/** Search field for all settings. The results replace the form. */
-function SearchBox(): React.JSX.Element {
-  const { text, selectedIndex } = useSearchQuery()
-  return (
-    <search className={styles['box']}>
-      <Icon name="search" />
-      <input
-        id="search"
-        // The combobox pattern of the ARIA Authoring Practices: no native element supports options with
-        // paths, titles and values.
-        role="combobox"
-        aria-label={messages.search()}
-        aria-expanded={text !== ''}
-        aria-controls="search-results"
-        aria-autocomplete="list"
-        aria-activedescendant={text === '' ? undefined : `search-result-${selectedIndex}`}
-        aria-keyshortcuts="/"
-        autoComplete="off"
-        spellCheck={false}
-        placeholder={messages.search()}
-        maxLength={200}
-        value={text}
-        onChange={(event) => showSearchResults(event.target.value)}
-        onClick={() => text === '' && showSearchResults('')}
-        onKeyDown={onKeyDown}
-      />
-      <Kbd>{text === '' ? '/' : messages.escapeKey()}</Kbd>
-    </search>
-  )
-}
-
-/** Changing the language requires a reload, which must not lose work. */
-function switchLanguage(id: LanguageId): void {
-  if (id === getLanguageId()) return
-  reloadPage(() => {
-    if (rememberLanguage(id)) location.reload()
-    else notify({ tone: 'error', text: moreMessages.languageBlocked() })
-  })
-}
-
-/**
- * Safari allows copying only during the click, so the clipboard gets a promise of the link. If that is
- * rejected, the clipboard stays as it is.
- */
-function share(event: React.MouseEvent<HTMLButtonElement>): void {
-  stopClickPropagation(event)
-  const loaded = waitForPendingLoads()
-  const address = Promise.all([import('../share/make-link.ts'), loaded]).then(([{ buildOneClickLink }]) =>
-    buildOneClickLink(),
-  )
-  const isCopied = writeClipboard(address).then(
-    () => true,
-    () => false,
-  )
-  const showNote = (): void => openDialog({ name: 'share', isCopied })
-  loaded.then(showNote, showNote)
-}
+// The header of every page. It has the links to the three tasks, the settings search, undo and redo, Share,
+// the More menu, and the notice about the last action.
 
 /** The three top-level areas of the page. */
 export type Task = 'configure' | 'open' | 'troubleshoot'
 
 interface TopBarProps {
+  readonly currentTask: Task
+  /** The step of the form to which the link "Configure" returns. */
+  readonly lastStepId: string
+}
+
+interface TaskLink {
   readonly task: Task
-  /** The step that Configure returns to. */
-  readonly step: string
+  /** The part of the URL after the `#`. */
+  readonly viewId: string
+  readonly title: string
 }
 
-const listTasks = (step: string) =>
-  [
-    { id: 'configure', view: step, title: messages.configure() },
-    { id: 'open', view: 'open', title: messages.openExisting() },
-    { id: 'troubleshoot', view: 'broken', title: messages.troubleshoot() },
-  ] as const
+type MenuGroup = readonly MenuItem[]
 
-/** Returns the menu items that do not fit into the bar of a phone. */
-function listPhoneMenuGroups({ task, step }: TopBarProps): readonly (readonly MenuItem[])[] {
-  const { undoStack, redoStack } = getWizardState()
-  const history: readonly MenuItem[] = [
-    { title: messages.undo(), icon: 'undo', disabled: undoStack.length === 0, onSelect: undo },
-    { title: messages.redo(), icon: 'redo', disabled: redoStack.length === 0, onSelect: redo },
-  ]
-  return [
-    listTasks(step).map(({ view, title }) => ({ title, onSelect: () => navigate(view) })),
-    task === 'configure' ? history : [],
-  ]
-}
+const themeIds = ['system', 'light', 'dark'] as const
 
-function restart(): void {
-  startOver()
-  navigate('start')
-}
-
-function MoreMenu(props: TopBarProps): React.JSX.Element {
-  const theme = useTheme()
-  const groups = (): readonly (readonly MenuItem[])[] => [
-    ...(isNarrowScreen() ? listPhoneMenuGroups(props) : []),
-    [
-      { title: moreMessages.startOver(), icon: 'restart', onSelect: restart },
-      { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
-    ],
-    (['system', 'light', 'dark'] as const).map((id) => ({
-      title: moreMessages.themes[id](),
-      icon: id,
-      checked: theme === id,
-      onSelect: () => setTheme(id),
-    })),
-    languages.map(({ id, name }) => ({
-      title: name,
-      icon: 'language',
-      checked: getLanguageId() === id,
-      onSelect: () => switchLanguage(id),
-    })),
-    [
-      {
-        title: moreMessages.shortcuts(),
-        icon: 'keyboard',
-        onSelect: () => openDialog({ name: 'shortcuts' }),
-      },
-      { title: moreMessages.about(), icon: 'info', onSelect: () => openDialog({ name: 'about' }) },
-    ],
-  ]
-  const items = (): readonly MenuItem[] =>
-    groups().flatMap((group) => group.map((item, index) => ({ ...item, startsGroup: index === 0 })))
-  return <Menu icon="more" variant="quiet" items={items} label={moreMessages.title()} />
-}
-
-/** Search, undo and sharing, which need a configuration. */
-function ConfigActions(): React.JSX.Element {
-  const canUndo = useWizard((state) => state.undoStack.length > 0)
-  const canRedo = useWizard((state) => state.redoStack.length > 0)
-  return (
-    <>
-      <SearchBox />
-      <span className={styles['history']}>
-        <IconButton icon="undo" label={messages.undo()} onClick={undo} disabled={!canUndo} />
-        <IconButton icon="redo" label={messages.redo()} onClick={redo} disabled={!canRedo} />
-      </span>
-      <Button className={styles['share']} onClick={share}>
-        {messages.share()}
-      </Button>
-    </>
-  )
-}
-
-export function TopBar({ task, step }: TopBarProps): React.JSX.Element {
+export function TopBar({ currentTask, lastStepId }: TopBarProps): React.JSX.Element {
   return (
     <header className={styles['bar']}>
       <a href="#start" className={styles['brand']}>
@@ -289,15 +53,144 @@ export function TopBar({ task, step }: TopBarProps): React.JSX.Element {
         <span>{messages.product()}</span>
       </a>
       <nav aria-label={messages.tasks()} className={styles['tasks']}>
-        {listTasks(step).map(({ id, view, title }) => (
-          <a key={id} href={`#${view}`} aria-current={id === task ? 'true' : undefined}>
+        {listTaskLinks(lastStepId).map(({ task, viewId, title }) => (
+          <a key={task} href={`#${viewId}`} aria-current={task === currentTask ? 'true' : undefined}>
             {title}
           </a>
         ))}
       </nav>
-      {task === 'configure' && <ConfigActions />}
-      <MoreMenu task={task} step={step} />
+      {currentTask === 'configure' && <ConfigureActions />}
+      <MoreMenu currentTask={currentTask} lastStepId={lastStepId} />
       <NoticeToast />
     </header>
   )
+}
+
+function listTaskLinks(lastStepId: string): readonly TaskLink[] {
+  return [
+    { task: 'configure', viewId: lastStepId, title: messages.configure() },
+    { task: 'open', viewId: 'open', title: messages.openExisting() },
+    { task: 'troubleshoot', viewId: troubleshootViewId, title: messages.troubleshoot() },
+  ]
+}
+
+function ConfigureActions(): React.JSX.Element {
+  const canUndo = useWizard((state) => state.undoStack.length > 0)
+  const canRedo = useWizard((state) => state.redoStack.length > 0)
+  return (
+    <>
+      <SettingsSearchBox />
+      <span className={styles['history']}>
+        <IconButton icon="undo" label={messages.undo()} onClick={undo} disabled={!canUndo} />
+        <IconButton icon="redo" label={messages.redo()} onClick={redo} disabled={!canRedo} />
+      </span>
+      <Button className={styles['share']} onClick={copyShareLink}>
+        {messages.share()}
+      </Button>
+    </>
+  )
+}
+
+/**
+ * Copies a link to the configuration, and opens the Share dialog. Safari allows copying only during the
+ * click, so the clipboard gets a promise of the link. If that is rejected, the clipboard stays as it is.
+ */
+function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
+  // In WebKit, the code editor would react to the click and cancel our write to the clipboard.
+  stopClickPropagation(event)
+  const pendingLoads = waitForPendingLoads()
+  const linkPromise = Promise.all([import('../share/make-link.ts'), pendingLoads]).then(
+    ([{ buildOneClickLink }]) => buildOneClickLink(),
+  )
+  const isCopiedPromise = writeClipboard(linkPromise).then(
+    () => true,
+    () => false,
+  )
+  const openShareDialog = (): void => openDialog({ name: 'share', isCopied: isCopiedPromise })
+  pendingLoads.then(openShareDialog, openShareDialog)
+}
+
+function MoreMenu(props: TopBarProps): React.JSX.Element {
+  const currentTheme = useTheme()
+  const listItems = (): readonly MenuItem[] => {
+    const phoneGroups = isNarrowScreen() ? listPhoneMenuGroups(props) : []
+    const groups = [
+      ...phoneGroups,
+      listWorkItems(),
+      listThemeItems(currentTheme),
+      listLanguageItems(),
+      listHelpItems(),
+    ]
+    return groups.flatMap(markGroupStart)
+  }
+  return <Menu icon="more" variant="quiet" items={listItems} label={moreMessages.title()} />
+}
+
+function markGroupStart(group: MenuGroup): MenuGroup {
+  return group.map((item, index) => ({ ...item, startsGroup: index === 0 }))
+}
+
+/**
+ * On a phone, the task links and the buttons for undo and redo do not fit into the bar, so the menu has them.
+ */
+function listPhoneMenuGroups({ currentTask, lastStepId }: TopBarProps): readonly MenuGroup[] {
+  const taskItems = listTaskLinks(lastStepId).map(({ viewId, title }) => ({
+    title,
+    onSelect: () => navigate(viewId),
+  }))
+  if (currentTask !== 'configure') return [taskItems]
+  const { undoStack, redoStack } = getWizardState()
+  const historyItems: MenuGroup = [
+    { title: messages.undo(), icon: 'undo', disabled: undoStack.length === 0, onSelect: undo },
+    { title: messages.redo(), icon: 'redo', disabled: redoStack.length === 0, onSelect: redo },
+  ]
+  return [taskItems, historyItems]
+}
+
+function listWorkItems(): MenuGroup {
+  return [
+    { title: moreMessages.startOver(), icon: 'restart', onSelect: startOverAtFirstStep },
+    { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
+  ]
+}
+
+function startOverAtFirstStep(): void {
+  startOver()
+  navigate('start')
+}
+
+function listThemeItems(currentTheme: string): MenuGroup {
+  return themeIds.map((id) => ({
+    title: moreMessages.themes[id](),
+    icon: id,
+    checked: currentTheme === id,
+    onSelect: () => setTheme(id),
+  }))
+}
+
+function listLanguageItems(): MenuGroup {
+  return languages.map(({ id, name }) => ({
+    title: name,
+    icon: 'language',
+    checked: getLanguageId() === id,
+    onSelect: () => switchLanguage(id),
+  }))
+}
+
+/** Changing the language requires a reload. The user's work is saved before it. */
+function switchLanguage(id: LanguageId): void {
+  if (id === getLanguageId()) return
+  const reloadInNewLanguage = (): void => {
+    const isLanguageStored = rememberLanguage(id)
+    if (isLanguageStored) location.reload()
+    else notify({ tone: 'error', text: moreMessages.languageBlocked() })
+  }
+  reloadPage(reloadInNewLanguage)
+}
+
+function listHelpItems(): MenuGroup {
+  return [
+    { title: moreMessages.shortcuts(), icon: 'keyboard', onSelect: () => openDialog({ name: 'shortcuts' }) },
+    { title: moreMessages.about(), icon: 'info', onSelect: () => openDialog({ name: 'about' }) },
+  ]
 }

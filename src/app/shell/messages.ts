@@ -11,9 +11,9 @@ export const messages = {
   troubleshoot: () => t`Troubleshoot`,
   changes: () => t`Changes`,
   apply: () => t`Apply`,
-  next: (step: string) => t`Next: ${step}`,
+  next: (stepTitle: string) => t`Next: ${stepTitle}`,
   back: () => t`Back`,
-  skipTo: (step: string) => t`Skip to ${step}`,
+  skipTo: (stepTitle: string) => t`Skip to ${stepTitle}`,
   skip: () => t`Skip to the form`,
   output: () => t`Output`,
   outputWidth: () => t`Output width`,
@@ -25,7 +25,8 @@ export const messages = {
   share: () => t`Share`,
 
   steps: () => t`Steps`,
-  stepOf: (title: string, number: number, count: number) => t`${title}, step ${number} of ${count}`,
+  stepOf: (title: string, stepNumber: number, stepCount: number) =>
+    t`${title}, step ${stepNumber} of ${stepCount}`,
   optional: () => t`Optional`,
   optionalStep: (title: string) => t`${title}, optional`,
   allSettings: () => t`All settings`,
@@ -66,8 +67,8 @@ export const aboutMessages = {
   purpose: () =>
     t`Turns your choices into a correct values file (vCluster calls it vcluster.yaml), shows the manifests that Helm creates from it, and finds what would break.`,
   version: (version: string) => t`Version ${version}.`,
-  covers: (first: string, last: string) =>
-    t`Supports the vCluster charts ${first} to ${last}. This project is independent of the makers of vCluster, who own the trademark.`,
+  covers: (oldestMinor: string, newestMinor: string) =>
+    t`Supports the vCluster charts ${oldestMinor} to ${newestMinor}. This project is independent of the makers of vCluster, who own the trademark.`,
   terms: () =>
     t`vCluster's documentation calls a virtual cluster "tenant cluster", and a host cluster "control plane cluster".`,
   privacy: () =>
@@ -80,7 +81,7 @@ export const aboutMessages = {
 export const shortcutMessages = {
   title: () => t`Keyboard shortcuts`,
   mac: () => t`On a Mac, use Command instead of Ctrl, except for Ctrl M.`,
-  list: (): readonly (readonly [keys: string, what: string])[] => [
+  list: (): readonly (readonly [keys: string, action: string])[] => [
     ['/', t`Search all settings`],
     [t`Ctrl Z`, t`Undo the last change (outside text fields)`],
     [t`Ctrl Shift Z`, t`Redo the last undone change`],

@@ -19,77 +19,113 @@ import type { WizardState } from '../base/state/store.ts'
 // Computes what the step list shows for each step: a short summary of its settings, and how many findings and
 // missing values it has.
 
-/** Each list has a step's ID once for every finding or missing value that the step shows. */
-interface StepStatuses extends Readonly<
-  Record<'errors' | 'toFill' | 'warnings' | 'unlicensed', readonly string[]>
-> {
+/**
+ * The lists have one entry for each finding or missing value, and each step that shows it. For example, two
+ * errors on the step `access` give `['findings', 'access', 'findings', 'access']`, because the Findings page
+ * shows them too.
+ */
+interface StepStatuses {
+  /** The summary of each step, by step ID. */
   readonly summaries: Readonly<Record<string, string>>
+  readonly stepIdPerError: readonly string[]
+  readonly stepIdPerMissingValue: readonly string[]
+  readonly stepIdPerWarning: readonly string[]
+  readonly stepIdPerLicenceFinding: readonly string[]
 }
 
-/** The summary of each step. For a running cluster, it is what the step changes. */
-function summariseSteps({ view, config, catalog }: WizardState): Readonly<Record<string, string>> {
-  const { runningChanges } = view
-  const { release, chart, cluster } = config
-  const rows = runningChanges
-    ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
-    : []
-  const getStepSummary = (id: string): string => {
-    if (id === 'install') return installerTraitsById[resolveInstaller(config).tool].title
-    if (id === 'start' && cluster.previous) {
-      const from = cluster.previous.chart
-      return from === chart ? t`${release.name}, ${from}` : t`${release.name}, ${from} to ${chart}`
-    }
-    const changedRows = rows.filter(({ path }) => path && findFirstFormLocation(path)?.stepId === id)
-    const text =
-      runningChanges && changedRows.length > 0
-        ? summariseStepChanges(runningChanges, changedRows)
-        : summariseStep(id, view, config)
-    const isEditedStart =
-      id === 'start' &&
-      readStartAnswer({ config, view }) === config.start.presetId &&
-      isStartingPointEdited(config, catalog)
-    // "Edited" replaces the platform in the summary, so that the first edit does not add a line to the step
-    // list. The part before the first comma is the starting point.
-    if (!isEditedStart) return text
-    const [startingPointTitle = ''] = text.split(', ')
-    return t`Edited: ${startingPointTitle}`
-  }
-  return Object.fromEntries(steps.map(({ id }) => [id, getStepSummary(id)]))
+/** One difference between the running release and the new one. */
+type ChangeRow = ReturnType<typeof buildChangeRows>[number]
+
+/** For some export formats, the summary of the Install step names this program instead of the installer. */
+export const installProgramByExportFormat: Readonly<Record<string, string>> = {
+  manifests: 'kubectl',
+  'manifest-files': 'kubectl',
+  kustomize: 'Kustomize',
 }
 
 export function computeStepStatuses(state: WizardState): StepStatuses {
   const { valuesToFill, licenceFindings } = state.view
-  const listStepsBySeverity = (severity: Finding['severity']): readonly string[] =>
-    listActionableFindings(state.view)
-      .filter((finding) => finding.severity === severity)
-      // The entry "Findings" of the list counts all of them.
-      .flatMap((finding) => ['findings', ...listStepsShowing(finding, state)])
   return {
-    summaries: summariseSteps(state),
-    errors: listStepsBySeverity('error'),
-    toFill: valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId ?? 'install'),
-    warnings: listStepsBySeverity('warning'),
-    unlicensed: licenceFindings.map((finding) => findStepForFinding(finding, state)),
+    summaries: summariseAllSteps(state),
+    stepIdPerError: listStepIdPerFinding('error', state),
+    stepIdPerMissingValue: valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId ?? 'install'),
+    stepIdPerWarning: listStepIdPerFinding('warning', state),
+    stepIdPerLicenceFinding: licenceFindings.map((finding) => findStepForFinding(finding, state)),
   }
 }
 
 /**
- * Lists the severities of the findings that the current step shows below its controls, although they belong
- * to other steps.
+ * Lists the severities of the findings that the user's answers on a step have caused on other steps. The step
+ * shows those findings below its controls.
  */
-export const listCausedSeverities = (
+export function listSeveritiesCausedByAnswers(
   answers: readonly RecentAnswer[],
-  step: string,
+  stepId: string,
   state: WizardState,
-): readonly Finding['severity'][] =>
-  answers
+): readonly Finding['severity'][] {
+  return answers
     .filter((answer) => isAnswerInEffect(answer, state))
-    .flatMap((answer) => findCausedFindings(answer, step, state))
+    .flatMap((answer) => findCausedFindings(answer, stepId, state))
     .map(({ severity }) => severity)
+}
 
-/** The program with which the user applies the files, for targets that have no tool. */
-export const programByTarget: Readonly<Record<string, string>> = {
-  manifests: 'kubectl',
-  'manifest-files': 'kubectl',
-  kustomize: 'Kustomize',
+function listStepIdPerFinding(severity: Finding['severity'], state: WizardState): readonly string[] {
+  return listActionableFindings(state.view)
+    .filter((finding) => finding.severity === severity)
+    .flatMap((finding) => ['findings', ...listStepsShowing(finding, state)])
+}
+
+function summariseAllSteps(state: WizardState): Readonly<Record<string, string>> {
+  const { runningChanges } = state.view
+  const changeRows = runningChanges
+    ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
+    : []
+  return Object.fromEntries(steps.map(({ id }) => [id, chooseStepSummary(id, changeRows, state)]))
+}
+
+function chooseStepSummary(stepId: string, changeRows: readonly ChangeRow[], state: WizardState): string {
+  if (stepId === 'start') return summariseStartStep(changeRows, state)
+  if (stepId === 'install') {
+    const installerId = resolveInstaller(state.config).tool
+    return installerTraitsById[installerId].title
+  }
+  return summariseChangesOrSettings(stepId, changeRows, state)
+}
+
+/** Names the running release and its chart version, or else the starting point (preset) of a new one. */
+function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState): string {
+  const { release, chart: newChart, cluster } = state.config
+  if (cluster.previous) {
+    const runningChart = cluster.previous.chart
+    if (runningChart === newChart) return t`${release.name}, ${runningChart}`
+    return t`${release.name}, ${runningChart} to ${newChart}`
+  }
+  const summary = summariseChangesOrSettings('start', changeRows, state)
+  if (!isEditedVariantOfPreset(state)) return summary
+  // The summary has the form "starting point, platform". The platform is dropped to make room for "Edited",
+  // so that the first edit does not make the text wrap.
+  const [presetTitle = ''] = summary.split(', ')
+  return t`Edited: ${presetTitle}`
+}
+
+/**
+ * Checks whether the user has edited the chosen preset, but not so much that it counts as "Your own values".
+ */
+function isEditedVariantOfPreset({ config, view, catalog }: WizardState): boolean {
+  const isPresetStillMatched = readStartAnswer({ config, view }) === config.start.presetId
+  return isPresetStillMatched && isStartingPointEdited(config, catalog)
+}
+
+/**
+ * Says what a step changes in the running release. Without such changes, it describes the step's settings.
+ */
+function summariseChangesOrSettings(
+  stepId: string,
+  changeRows: readonly ChangeRow[],
+  { view, config }: WizardState,
+): string {
+  const rowsOfStep = changeRows.filter(({ path }) => path && findFirstFormLocation(path)?.stepId === stepId)
+  if (view.runningChanges && rowsOfStep.length > 0)
+    return summariseStepChanges(view.runningChanges, rowsOfStep)
+  return summariseStep(stepId, view, config)
 }

@@ -4,47 +4,60 @@ import { proxyUrlInput, proxyExemptionsInput, proxyLoginInput } from '../../wiza
 import { TextRow } from '../base/form/TextRow.tsx'
 import { useWizard } from '../base/state/store.ts'
 
-// The fields for an HTTP proxy on the first step: its address, its login, and the hosts that bypass it. A
-// value is null if it comes from a Secret or ConfigMap.
+// The fields for an HTTP proxy on the first step: its URL, the Secret with its login, and the exemptions,
+// which are hosts that bypass the proxy. Each `TextRow` reads and writes the config itself, as its `name`
+// defines.
 
 const messages = {
-  proxyHelp: () => t`For the control plane only.`,
-  password: () => t`The password is stored in the values file.`,
-  loginHelp: () =>
+  urlHelp: () => t`For the control plane only.`,
+  passwordInUrlWarning: () => t`The password is stored in the values file.`,
+  loginSecretHelp: () =>
     t`Optional; replaces a login in the URL. It needs the keys username and password, with special characters percent-encoded.`,
-  directHelp: () =>
+  exemptionsHelp: () =>
     t`Your own hosts and ranges. The wizard adds the backing store, the host’s API and private ranges.`,
-  elsewhere: () => t`From a Secret or ConfigMap`,
+  referencePlaceholder: () => t`From a Secret or ConfigMap`,
 }
 
 /** Matches `//user:password@` in a URL, unless the password is a variable such as `$(PASSWORD)`. */
 const passwordInUrlPattern = /\/\/[^@:]*:(?!\$\()[^@]+@/
 
 export function HttpProxy(): React.JSX.Element {
+  // These are null if the proxy settings refer to a Secret or ConfigMap, and so cannot be edited as text.
   const url = useWizard(proxyUrlInput.read)
   const exemptions = useWizard(proxyExemptionsInput.read)
-  const login = useWizard(proxyLoginInput.read)
-  // The other fields stay while the address is retyped.
-  const [wasSet, setWasSet] = useState(false)
-  if ((url !== '' || login !== '') && !wasSet) setWasSet(true)
+  const loginSecretName = useWizard(proxyLoginInput.read)
+  const hasProxy = url !== '' || loginSecretName !== ''
+  // Once shown, the further fields stay, even while the user clears the URL to retype it.
+  const shouldShowFurtherFields = useHasEverBeenTrue(hasProxy)
   const hasPasswordInUrl = passwordInUrlPattern.test(url ?? '')
   return (
     <>
       <TextRow
         name="start-proxy-url"
-        help={hasPasswordInUrl ? messages.password() : messages.proxyHelp()}
-        placeholder={url === null ? messages.elsewhere() : proxyUrlInput.example}
+        help={hasPasswordInUrl ? messages.passwordInUrlWarning() : messages.urlHelp()}
+        placeholder={url === null ? messages.referencePlaceholder() : proxyUrlInput.example}
       />
-      {wasSet && login !== null && (
-        <TextRow name="start-proxy-login" help={messages.loginHelp()} placeholder={proxyLoginInput.example} />
+      {shouldShowFurtherFields && loginSecretName !== null && (
+        <TextRow
+          name="start-proxy-login"
+          help={messages.loginSecretHelp()}
+          placeholder={proxyLoginInput.example}
+        />
       )}
-      {wasSet && (
+      {shouldShowFurtherFields && (
         <TextRow
           name="start-proxy-own"
-          help={messages.directHelp()}
-          placeholder={exemptions === null ? messages.elsewhere() : proxyExemptionsInput.example}
+          help={messages.exemptionsHelp()}
+          placeholder={exemptions === null ? messages.referencePlaceholder() : proxyExemptionsInput.example}
         />
       )}
     </>
   )
+}
+
+function useHasEverBeenTrue(isTrue: boolean): boolean {
+  const [hasBeenTrue, setHasBeenTrue] = useState(false)
+  // Setting the state during a render makes React render again at once.
+  if (isTrue && !hasBeenTrue) setHasBeenTrue(true)
+  return hasBeenTrue
 }

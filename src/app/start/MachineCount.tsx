@@ -5,31 +5,33 @@ import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
 import type { Config } from '../../core/config.ts'
 
-const offeredCounts = [1, 2, 3, 4, 5]
+const usualCounts = [1, 2, 3, 4, 5]
 
 /**
  * Asks how many machines a Standalone vCluster (one without a host cluster) runs on, and says how many of
  * them are control planes and workers.
  */
 export default function MachineCount({ config }: { readonly config: Config }): React.JSX.Element | null {
-  const machines = planMachines(config)
-  if (!machines) return null
-  const { machines: allMachines, controlPlaneCount, workerCount, store } = machines
-  const counts = [...new Set([...offeredCounts, allMachines.length])].map(String)
-  // Any store but SQLite could run several control planes, if there were enough machines.
-  const hasTooFewMachines = store !== 'sqlite' && controlPlaneCount === 1
+  const machinePlan = planMachines(config)
+  if (!machinePlan) return null
+  const { machines, controlPlaneCount, workerCount, store: backingStore } = machinePlan
+  const currentCount = machines.length
+  // The current count is offered even if it is not a usual one.
+  const offeredCounts = [...new Set([...usualCounts, currentCount])].map(String)
+  const canRunSeveralControlPlanes = backingStore !== 'sqlite'
+  const isLimitedByMachineCount = canRunSeveralControlPlanes && controlPlaneCount === 1
   return (
     <div className={styles['count']}>
       <b aria-hidden="true">{messages.machineCountQuestion()}</b>
       <SegmentedControl
         name="start-machines"
         label={messages.machineCountQuestion()}
-        options={counts.map((value) => ({ value, label: value }))}
-        value={String(allMachines.length)}
-        onChange={(value) => dispatchEdit({ cluster: { nodes: Number(value) } })}
+        options={offeredCounts.map((count) => ({ value: count, label: count }))}
+        value={String(currentCount)}
+        onChange={(machineCount) => dispatchEdit({ cluster: { nodes: Number(machineCount) } })}
       />
       <small>
-        {hasTooFewMachines
+        {isLimitedByMachineCount
           ? messages.fewerThanThreeMachines()
           : messages.machineRoles(controlPlaneCount, workerCount)}
       </small>

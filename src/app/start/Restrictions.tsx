@@ -16,9 +16,13 @@ import styles from './Options.module.css'
  */
 export default function Restrictions(): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  // The step Isolation replaces this checkbox. Links and drafts that have it can still clear it.
-  const [hadUntrusted] = useState(config.start.presetOptions.includes('untrusted'))
-  const options = availablePresetOptions.filter(({ id }) => id !== 'untrusted' || hadUntrusted)
+  const checkedOptionIds = config.start.presetOptions
+  // The Isolation step has replaced the option `untrusted`. It is listed only if it was already checked when
+  // this section opened, for example in an old saved configuration, so that the user can uncheck it.
+  const [wasUntrustedInitiallyChecked] = useState(checkedOptionIds.includes('untrusted'))
+  const options = availablePresetOptions.filter(
+    ({ id }) => id !== 'untrusted' || wasUntrustedInitiallyChecked,
+  )
   return (
     <>
       <div className={styles['options']}>
@@ -27,7 +31,7 @@ export default function Restrictions(): React.JSX.Element {
             <input
               type="checkbox"
               className={checkStyles['box']}
-              checked={config.start.presetOptions.includes(id)}
+              checked={checkedOptionIds.includes(id)}
               onChange={(event) => dispatchAnswer(`option.${id}`, event.target.checked ? 'on' : 'off')}
             />
             <span>
@@ -39,7 +43,7 @@ export default function Restrictions(): React.JSX.Element {
           <AlsoChangedSettingsNote key={id} controlId={`option.${id}`} stepId="start" />
         ))}
       </div>
-      {config.start.presetOptions.includes('offline') && (
+      {checkedOptionIds.includes('offline') && (
         <TextRow
           name="start-registry"
           help={messages.registryHelp()}

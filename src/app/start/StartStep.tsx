@@ -19,26 +19,115 @@ import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { findRequiredStorageClass, countRequiredNodes } from '../base/state/host-needs.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
-import { Continuing } from './Continuing.tsx'
-import { Presets, useStartingPoint } from './Presets.tsx'
+import { ResumedWorkNotice } from './ResumedWorkNotice.tsx'
+import { PresetCards, usePresetSelection } from './PresetCards.tsx'
 import { messages } from './messages.ts'
-import { PlaceQuestion } from './PlaceQuestion.tsx'
+import { PlatformQuestion } from './PlatformQuestion.tsx'
 import styles from './StartStep.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
-// The first step for a new virtual cluster: where it will run, which starting point (ready-made
-// configuration) it uses, and its name. Choices apply immediately.
+// The first step for a new virtual cluster. It asks where the cluster will run, which preset (ready-made
+// configuration, "starting point" on the page) it uses, and what its name is. Answers apply immediately.
 
-/** Findings appear only after the first paint. */
-const Problems = createComponentLoadedAfterPaint(() => import('./Problems.tsx'))
-const TeamStarts = createLazyComponent(() => import('./TeamStarts.tsx'), { fallback: null })
+// The last two show a placeholder while they load, and the others show nothing.
+const StartStepFindings = createComponentLoadedAfterPaint(() => import('./StartStepFindings.tsx'))
+const TeamStartingPoints = createLazyComponent(() => import('./TeamStartingPoints.tsx'), { fallback: null })
 const MachineCount = createLazyComponent(() => import('./MachineCount.tsx'), { fallback: null })
-const OwnValues = createLazyComponent(() => import('./OwnValues.tsx'), { fallback: null })
-const MoreStarts = createLazyComponent(() => import('./MoreStarts.tsx'))
+const OwnValuesOption = createLazyComponent(() => import('./OwnValuesOption.tsx'), { fallback: null })
+const SpecialPresetList = createLazyComponent(() => import('./SpecialPresetList.tsx'))
 const Restrictions = createLazyComponent(() => import('./Restrictions.tsx'))
 
+/** The questions whose answers can change further settings, which a note then lists. */
+const questionIdsWithSideEffects = ['platform', 'mode', 'preset']
+
+/**
+ * Until a special preset is chosen, their closed section names three as examples: the second to the fourth.
+ */
+const examplePresets = specialPresets.slice(1, 4)
+
+/** Matches an environment variable for a proxy in JSON, such as `"name":"HTTPS_PROXY"`. */
+const proxyVariablePattern = /"name":"https?_proxy"/i
+
+export function StartStep(): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const deploymentMode = resolveDeploymentMode(config)
+  const hasHostCluster = deploymentMode === null
+  const resumedWork = useResumedWork()
+  const isOpenedFromLink = useReceivedLink() !== null
+  const teamFile = useTeamFile()
+  const headingRef = useStepTitle('start')
+  return (
+    // The handlers keep a control from moving on the screen while its answer changes the content above it.
+    <div {...holdPlaceHandlers} className={styles['start']}>
+      <h1 ref={headingRef} tabIndex={-1}>
+        {messages.title()}
+      </h1>
+      <p className={styles['lead']}>{messages.lead()}</p>
+      {resumedWork && !isOpenedFromLink && <ResumedWorkNotice savedTimeMs={resumedWork.savedAtMs} />}
+      <PlatformQuestion config={config} />
+      <PresetCards config={config} />
+      <FurtherPresetOptions hasHostCluster={hasHostCluster} />
+      <div className={styles['notes']}>
+        <AlsoChangedSettingsNote controlId={questionIdsWithSideEffects} stepId="start" />
+      </div>
+      {hasHostCluster && <HostRequirements />}
+      {deploymentMode === 'standalone' && <MachineCount config={config} />}
+      {teamFile && <TeamStartingPoints teamFile={teamFile} />}
+      <div className={styles['picture']}>
+        <LazyPart shouldHideInlineError>
+          <LazyDiagram isForPhones />
+        </LazyPart>
+      </div>
+      <fieldset>
+        <legend>{messages.nameQuestion()}</legend>
+        <Panel>
+          <NameField of="name" />
+          {hasHostCluster && <NameField of="namespace" />}
+          <Purpose />
+        </Panel>
+      </fieldset>
+      {hasHostCluster && <RestrictionsSection checkedOptionIds={config.start.presetOptions} />}
+      <LazyPart shouldHideInlineError>
+        <StartStepFindings />
+      </LazyPart>
+    </div>
+  )
+}
+
+/**
+ * Offers the user's own values, and a collapsible section with the special presets, which few people need.
+ */
+function FurtherPresetOptions({ hasHostCluster }: { readonly hasHostCluster: boolean }): React.JSX.Element {
+  const { chosenId, ownValuesAnswer } = usePresetSelection()
+  const isOpen = useMoreSectionOpen()
+  const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
+  const summary = chosenPreset
+    ? translate(chosenPreset.title)
+    : `${translateTitles(examplePresets).join(', ')}, …`
+  return (
+    <Panel className={styles['folds']}>
+      <LazyPart shouldHideInlineError>
+        {ownValuesAnswer !== null && (
+          <OwnValuesOption answer={ownValuesAnswer} isChosen={ownValuesAnswer === chosenId} />
+        )}
+      </LazyPart>
+      {hasHostCluster && (
+        <Fold
+          title={messages.moreStartingPoints()}
+          value={summary}
+          isSet={chosenPreset !== undefined}
+          open={isOpen}
+          onToggle={() => setMoreSectionOpen(!isOpen)}
+        >
+          <SpecialPresetList />
+        </Fold>
+      )}
+    </Panel>
+  )
+}
+
 /** States the nodes and the storage class that the host cluster must have. */
-function HostNeeds(): React.JSX.Element {
+function HostRequirements(): React.JSX.Element {
   const sentence = useWizard(({ view }) =>
     messages.hostRequirements(countRequiredNodes(view.effective), findRequiredStorageClass(view.effective)),
   )
@@ -52,56 +141,25 @@ function HostNeeds(): React.JSX.Element {
   )
 }
 
-const joinTitles = (list: readonly { readonly title: string }[]): string =>
-  list.map(({ title }) => translate(title)).join(', ')
-
-/** The answers without a card: the user's own values, and the starting points that few people need. */
-function OtherStarts({ hasHost }: { readonly hasHost: boolean }): React.JSX.Element {
-  const { chosen, own: ownValuesAnswer } = useStartingPoint()
-  const isOpen = useMoreSectionOpen()
-  const title = joinTitles(specialPresets.filter(({ id }) => id === chosen))
-  // Until one is chosen, the closed section names three examples.
-  const examples = joinTitles(specialPresets.slice(1, 4))
-  return (
-    <Panel className={styles['folds']}>
-      <LazyPart shouldHideInlineError>
-        {ownValuesAnswer !== null && (
-          <OwnValues answer={ownValuesAnswer} isChosen={ownValuesAnswer === chosen} />
-        )}
-      </LazyPart>
-      {hasHost && (
-        <Fold
-          title={messages.moreStartingPoints()}
-          value={title || `${examples}, …`}
-          isSet={title !== ''}
-          open={isOpen}
-          onToggle={() => setMoreSectionOpen(!isOpen)}
-        >
-          <MoreStarts />
-        </Fold>
-      )}
-    </Panel>
-  )
-}
-
-/**
- * Looks for a variable named HTTP_PROXY or HTTPS_PROXY, as a rough check for the section's summary. The code
- * that reads the variables properly loads only when the section opens.
- */
-const hasProxyVariable = (controlPlane: Json = null): boolean =>
-  /"name":"https?_proxy"/i.test(JSON.stringify(controlPlane))
-
-function RestrictionsFold({ optionIds }: { readonly optionIds: readonly string[] }): React.JSX.Element {
+/** The collapsible section for restrictions such as offline operation. Its summary names those that apply. */
+function RestrictionsSection({
+  checkedOptionIds,
+}: {
+  readonly checkedOptionIds: readonly string[]
+}): React.JSX.Element {
   const isOpen = useOpenFormSections(({ folds }) => folds.has(restrictionsFold))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
-  const options = joinTitles(availablePresetOptions.filter(({ id }) => optionIds.includes(id)))
-  const summary = [options, hasProxy && messages.proxy()].filter(Boolean).join(', ')
+  const restrictionTitles = translateTitles(
+    availablePresetOptions.filter(({ id }) => checkedOptionIds.includes(id)),
+  )
+  if (hasProxy) restrictionTitles.push(messages.proxy())
+  const hasRestrictions = restrictionTitles.length > 0
   return (
     <Panel className={styles['folds']}>
       <Fold
         title={messages.restrictions()}
-        value={summary || messages.noRestrictions()}
-        isSet={summary !== ''}
+        value={hasRestrictions ? restrictionTitles.join(', ') : messages.noRestrictions()}
+        isSet={hasRestrictions}
         open={isOpen}
         onToggle={() => setFoldOpen(restrictionsFold, !isOpen)}
       >
@@ -111,47 +169,14 @@ function RestrictionsFold({ optionIds }: { readonly optionIds: readonly string[]
   )
 }
 
-export function StartStep(): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  // `standalone` or `docker`; null if vCluster runs as pods in a host cluster.
-  const deploymentMode = resolveDeploymentMode(config)
-  const resumed = useResumedWork()
-  const isShared = useReceivedLink() !== null
-  const teamFile = useTeamFile()
-  const heading = useStepTitle('start')
-  return (
-    <div {...holdPlaceHandlers} className={styles['start']}>
-      <h1 ref={heading} tabIndex={-1}>
-        {messages.title()}
-      </h1>
-      <p className={styles['lead']}>{messages.lead()}</p>
-      {resumed && !isShared && <Continuing saved={resumed.savedAtMs} />}
-      <PlaceQuestion config={config} />
-      <Presets config={config} />
-      <OtherStarts hasHost={deploymentMode === null} />
-      <div className={styles['notes']}>
-        <AlsoChangedSettingsNote controlId={['platform', 'mode', 'preset']} stepId="start" />
-      </div>
-      {deploymentMode === null && <HostNeeds />}
-      {deploymentMode === 'standalone' && <MachineCount config={config} />}
-      {teamFile && <TeamStarts file={teamFile} />}
-      <div className={styles['picture']}>
-        <LazyPart shouldHideInlineError>
-          <LazyDiagram isForPhones />
-        </LazyPart>
-      </div>
-      <fieldset>
-        <legend>{messages.nameQuestion()}</legend>
-        <Panel>
-          <NameField of="name" />
-          {deploymentMode === null && <NameField of="namespace" />}
-          <Purpose />
-        </Panel>
-      </fieldset>
-      {deploymentMode === null && <RestrictionsFold optionIds={config.start.presetOptions} />}
-      <LazyPart shouldHideInlineError>
-        <Problems />
-      </LazyPart>
-    </div>
-  )
+/**
+ * This is a rough check for the summary. The code that reads the variables properly loads only when the
+ * section opens.
+ */
+function hasProxyVariable(controlPlaneValues: Json = null): boolean {
+  return proxyVariablePattern.test(JSON.stringify(controlPlaneValues))
+}
+
+function translateTitles(items: readonly { readonly title: string }[]): string[] {
+  return items.map(({ title }) => translate(title))
 }

@@ -7,28 +7,32 @@ import { dispatchAnswer } from '../base/state/dispatch.ts'
 // that early input.
 
 /** Radio buttons are listed by their name, other fields by their ID. */
-const inputHandlers: Readonly<Record<string, (value: string) => void>> = {
+const handlersByInputKey: Readonly<Record<string, (value: string) => void>> = {
   'start-platform': (platform) => dispatchAnswer('platform', platform),
-  'starting-point': (preset) => dispatchAnswer('preset', preset),
+  'starting-point': (answer) => dispatchAnswer('preset', answer),
   'release-name': (text) => writeReleaseField('name', text),
   'release-namespace': (text) => writeReleaseField('namespace', text),
   'release-purpose': choosePurpose,
   search: showSearchResults,
 }
 
-type Input = HTMLInputElement | HTMLSelectElement
+type FormInput = HTMLInputElement | HTMLSelectElement
 
 /** Checks whether an input differs from the prerendered HTML. Only a select has `options`. */
-function isChanged(input: Input): boolean {
+function isChanged(input: FormInput): boolean {
   if ('options' in input) return !input.selectedOptions[0]?.defaultSelected
   return input.type === 'radio' ? input.checked && !input.defaultChecked : input.value !== input.defaultValue
 }
 
 /**
- * Call it when hydration is committed. Before that, the visitor may enter more; after it, the next render
- * overwrites the inputs.
+ * Applies what the visitor has entered so far. Call this function at the moment when React commits the
+ * hydration: an earlier call could miss further input, and the next render overwrites the inputs.
  */
 export function replayPrehydrationInput(root: HTMLElement): void {
-  const changedInputs = [...root.querySelectorAll<Input>('input, select')].filter(isChanged)
-  for (const { type, name, id, value } of changedInputs) inputHandlers[type === 'radio' ? name : id]?.(value)
+  const changedInputs = [...root.querySelectorAll<FormInput>('input, select')].filter(isChanged)
+  for (const input of changedInputs) {
+    const inputKey = input.type === 'radio' ? input.name : input.id
+    const applyValue = handlersByInputKey[inputKey]
+    applyValue?.(input.value)
+  }
 }

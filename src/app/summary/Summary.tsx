@@ -20,14 +20,17 @@ import { formatTotalFootprint } from './totals.ts'
 // Displays the summary of a configuration: rows in plain words, each with a link to the control that changes
 // it.
 
+/** A row has this step ID if no step has its setting, so that only the view "All settings" shows it. */
+const allSettingsViewId = 'settings'
+
 /**
  * Opens what changes a row: its field or question in a step, its setting, the host dialog, or else its step.
  */
-export function openSummaryRowControl({ id, stepId, path }: SummaryRow): void {
-  const fieldSet = allFieldSets.find(({ entries }) =>
-    entries.some((entry) => getEntryElementId(entry) === id),
+export function openSummaryRowControl({ id: rowId, stepId, path }: SummaryRow): void {
+  const sectionWithRow = allFieldSets.find(({ entries }) =>
+    entries.some((entry) => getEntryElementId(entry) === rowId),
   )
-  if (fieldSet) openRow(stepId, id, fieldSet.id)
+  if (sectionWithRow) openRow(stepId, rowId, sectionWithRow.id)
   else if (path) openField(path)
   else if (stepId === 'host') openDialog({ name: 'host' })
   else navigate(stepId)
@@ -41,8 +44,7 @@ export function ClosedFold(
   return <Fold {...props} open={isOpen} onToggle={() => setOpen(!isOpen)} />
 }
 
-/** Longer values are collapsed. */
-const maxLines = 6
+const maxUncollapsedLines = 6
 
 export function SummaryRowValue({
   row: { valueText, secondaryText, isCode },
@@ -53,7 +55,7 @@ export function SummaryRowValue({
   const text = isCode ? <pre>{valueText}</pre> : <bdi>{valueText}</bdi>
   return (
     <div className={styles['words']}>
-      {lineCount > maxLines ? (
+      {lineCount > maxUncollapsedLines ? (
         <details>
           <summary>{messages.lines(lineCount)}</summary>
           {text}
@@ -94,36 +96,20 @@ export const CopySummary = (props: {
   <CopyButton getText={() => formatSummaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
 )
 
-/** The summary of the current configuration. */
+/** Shows the summary of the current configuration in groups, followed by remarks and a Copy button. */
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
   const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
-  const figures = formatTotalFootprint(view, summary.count)
-  const remarks = [
-    ...(figures.length > 0 ? [messages.together(figures.join(' · '))] : []),
-    ...(view.licenceFindings.length > 0 ? [messages.needsPlatform()] : []),
-  ]
+  const clusterCount = summary.count
+  const footprintTexts = formatTotalFootprint(view, clusterCount)
+  const remarks: string[] = []
+  if (footprintTexts.length > 0) remarks.push(messages.together(footprintTexts.join(' · ')))
+  if (view.licenceFindings.length > 0) remarks.push(messages.needsPlatform())
   return (
     <div className={styles['summary']}>
-      {groupSummaryRows(summary).map(({ title, rows }) => {
-        // Settings that no step has are collapsed, and summarised by their top-level keys.
-        const rowsWithoutStep = rows.filter(({ stepId }) => stepId === 'settings')
-        return (
-          <Group key={title} title={title}>
-            <Panel>
-              <SummaryRows rows={rows.filter(({ stepId }) => stepId !== 'settings')} />
-              {rowsWithoutStep.length > 0 && (
-                <ClosedFold
-                  title={messages.outside(rowsWithoutStep.length)}
-                  value={[...new Set(rowsWithoutStep.map(({ path }) => path?.[0]))].join(', ')}
-                >
-                  <SummaryRows rows={rowsWithoutStep} />
-                </ClosedFold>
-              )}
-            </Panel>
-          </Group>
-        )
-      })}
+      {groupSummaryRows(summary).map(({ title, rows }) => (
+        <SummaryGroup key={title} title={title} rows={rows} />
+      ))}
       <p className={styles['remarks']}>
         {remarks.join(' · ')} <CopySummary summary={summary} remarks={remarks} />
       </p>
@@ -131,13 +117,38 @@ export function CurrentSummary(): React.JSX.Element {
   )
 }
 
+/** Shows a group of rows. Settings that no step has are collapsed, and summarised by their top-level keys. */
+function SummaryGroup({
+  title,
+  rows,
+}: {
+  readonly title: string
+  readonly rows: readonly SummaryRow[]
+}): React.JSX.Element {
+  const rowsInSteps = rows.filter(({ stepId }) => stepId !== allSettingsViewId)
+  const rowsOutsideSteps = rows.filter(({ stepId }) => stepId === allSettingsViewId)
+  const topLevelKeys = new Set(rowsOutsideSteps.map(({ path }) => path?.[0]))
+  return (
+    <Group title={title}>
+      <Panel>
+        <SummaryRows rows={rowsInSteps} />
+        {rowsOutsideSteps.length > 0 && (
+          <ClosedFold title={messages.outside(rowsOutsideSteps.length)} value={[...topLevelKeys].join(', ')}>
+            <SummaryRows rows={rowsOutsideSteps} />
+          </ClosedFold>
+        )}
+      </Panel>
+    </Group>
+  )
+}
+
 /** The summary as a collapsible section of the Install step. It is computed only while it is open. */
 export function SummaryFold(): React.JSX.Element {
-  const brief = useWizard(({ config, view }) =>
+  const collapsedSummary = useWizard(({ config, view }) =>
     ['start', 'backing-store'].map((step) => summariseStep(step, view, config)).join(' · '),
   )
   return (
-    <ClosedFold title={messages.summary()} value={brief}>
+    <ClosedFold title={messages.summary()} value={collapsedSummary}>
       <div className={styles['inset']}>
         <CurrentSummary />
       </div>

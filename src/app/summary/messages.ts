@@ -10,12 +10,13 @@ export const messages = {
   outside: (count: number) =>
     count === 1 ? t`1 setting outside the steps` : t`${count} settings outside the steps`,
   copy: () => t`Copy as Markdown`,
-  together: (figures: string) => t`Together: ${figures}`,
+  together: (footprint: string) => t`Together: ${footprint}`,
   needsPlatform: () => t`Needs vCluster Platform`,
 
   changes: () => t`Changes`,
   setting: () => t`Setting`,
-  needs: (after: string, before: string) => t`It needs ${after} instead of ${before}.`,
+  needs: (newFootprint: string, oldFootprint: string) =>
+    t`It needs ${newFootprint} instead of ${oldFootprint}.`,
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   noNewWarnings: () => t`No new warnings.`,
   newFindings: (titles: string) => t`New findings: ${titles}.`,

@@ -2,22 +2,22 @@ import { computeFootprint, type DerivedView } from '../../core/index.ts'
 import { listFootprintFigures } from '../diagram/figures.ts'
 
 /**
- * Formats the resources that `count` identical virtual clusters need together: `24 pods`, `6.4 CPU`. Returns
- * an empty list without manifests.
+ * Formats the resources that `clusterCount` identical virtual clusters need together: `24 pods`, `6.4 CPU`.
+ * Returns an empty list without manifests.
  */
 export function formatTotalFootprint(
   { manifests, effective }: DerivedView,
-  count: number,
+  clusterCount: number,
 ): readonly string[] {
-  if (count === 0 || manifests.length === 0) return []
+  if (clusterCount === 0 || manifests.length === 0) return []
   const perCluster = computeFootprint(manifests, effective)
   const { pods, cpu, memory, storage } = perCluster
   const total = {
     ...perCluster,
-    pods: pods * count,
-    cpu: cpu * count,
-    memory: memory * count,
-    storage: storage * count,
+    pods: pods * clusterCount,
+    cpu: cpu * clusterCount,
+    memory: memory * clusterCount,
+    storage: storage * clusterCount,
   }
   return listFootprintFigures(total).map(({ value, unit }) => `${value} ${unit}`.trim())
 }

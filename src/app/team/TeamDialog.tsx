@@ -12,33 +12,39 @@ import styles from './TeamDialog.module.css'
  * the user open another one for this visit.
  */
 export default function TeamDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
-  const file = useTeamFile()
-  const input = useRef<HTMLInputElement>(null)
+  const teamFile = useTeamFile()
+  const fileInputRef = useRef<HTMLInputElement>(null)
   const [isUnreadable, setUnreadable] = useState(false)
   const openChosenFile = async ({ target }: React.ChangeEvent<HTMLInputElement>): Promise<void> => {
     const [chosenFile] = target.files ?? []
     if (!chosenFile) return
-    setUnreadable(!(await applyTeamFile(chosenFile)))
-    // Allows the same file to be selected again after it was edited.
+    const isReadable = await applyTeamFile(chosenFile)
+    setUnreadable(!isReadable)
+    // Clearing the input allows the same file to be selected again after it was edited.
     target.value = ''
   }
   const actions = (
     <>
-      {file && (
+      {teamFile && (
         <Button icon="remove" onClick={removeTeamFile}>
           {messages.remove()}
         </Button>
       )}
-      <Button variant="primary" icon="open" onClick={() => input.current?.click()}>
-        {file ? messages.other() : messages.open()}
+      <Button variant="primary" icon="open" onClick={() => fileInputRef.current?.click()}>
+        {teamFile ? messages.other() : messages.open()}
       </Button>
     </>
   )
   return (
-    <Dialog title={file ? formatTeamTitle(file) : messages.title()} onClose={onClose} actions={actions} wide>
+    <Dialog
+      title={teamFile ? formatTeamTitle(teamFile) : messages.title()}
+      onClose={onClose}
+      actions={actions}
+      wide
+    >
       <div className={styles['words']}>
         <input
-          ref={input}
+          ref={fileInputRef}
           type="file"
           hidden
           accept=".yaml,.yml"
@@ -46,12 +52,12 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
           onChange={(event) => void openChosenFile(event)}
         />
         {isUnreadable && <p role="alert">{messages.unreadable()}</p>}
-        {file ? (
-          <Content file={file} />
+        {teamFile ? (
+          <TeamFileDetails teamFile={teamFile} />
         ) : (
           <>
             <p>{messages.lead()}</p>
-            <FileText label={messages.example()} text={exampleTeamFile} />
+            <ScrollableText label={messages.example()} text={exampleTeamFile} />
           </>
         )}
       </div>
@@ -59,33 +65,42 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
   )
 }
 
-/** Shows the file's number of rules or its problems, and its text. `read` is the result of parsing it. */
-function Content({ file: { name, text, read } }: { readonly file: SiteTeamFile }): React.JSX.Element {
+/** Shows how many rules the team file has, or why it is invalid, and then its text. */
+function TeamFileDetails({ teamFile }: { readonly teamFile: SiteTeamFile }): React.JSX.Element {
+  const { name: fileName, text } = teamFile
+  const parseResult = teamFile.read
+  const docsUrl = parseResult.ok ? parseResult.team.docs : undefined
   return (
     <>
-      {read.ok ? (
-        <p>{messages.used(name, read.team.rules?.length ?? 0)}</p>
+      {parseResult.ok ? (
+        <p>{messages.used(fileName, parseResult.team.rules?.length ?? 0)}</p>
       ) : (
         <>
-          <p>{messages.invalid(name)}</p>
+          <p>{messages.invalid(fileName)}</p>
           <ul>
-            {read.problems.map(({ line, message }) => (
+            {parseResult.problems.map(({ line, message }) => (
               <li key={`${line} ${message}`}>{messages.line(line, message)}</li>
             ))}
           </ul>
         </>
       )}
-      {read.ok && read.team.docs !== undefined && (
-        <a href={read.team.docs} target="_blank" rel="noreferrer">
+      {docsUrl !== undefined && (
+        <a href={docsUrl} target="_blank" rel="noreferrer">
           {messages.docs()}
         </a>
       )}
-      <FileText label={messages.content(name)} text={text} />
+      <ScrollableText label={messages.content(fileName)} text={text} />
     </>
   )
 }
 
-const FileText = ({ label, text }: { readonly label: string; readonly text: string }): React.JSX.Element => (
+const ScrollableText = ({
+  label,
+  text,
+}: {
+  readonly label: string
+  readonly text: string
+}): React.JSX.Element => (
   // Scrollable regions must be focusable with the keyboard.
   // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
   <section aria-label={label} tabIndex={0}>

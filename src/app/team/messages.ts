@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 
-/** The dialog with the rules of a team. */
+/** The texts of the dialog "Team rules", which shows or opens a file with a team's own rules and defaults. */
 export const messages = {
   title: () => t`Team rules`,
   lead: () =>
@@ -9,11 +9,13 @@ export const messages = {
   open: () => t`Open a file`,
   other: () => t`Open another file`,
   remove: () => t`Remove for this visit`,
-  invalid: (name: string) => t`${name} is not valid, so none of it is used:`,
+  invalid: (fileName: string) => t`${fileName} is not valid, so none of it is used:`,
   line: (line: number, message: string) => t`Line ${line}: ${message}`,
-  used: (name: string, rules: number) =>
-    rules === 1 ? t`1 rule from ${name} is checked.` : t`${rules} rules from ${name} are checked.`,
+  used: (fileName: string, ruleCount: number) =>
+    ruleCount === 1
+      ? t`1 rule from ${fileName} is checked.`
+      : t`${ruleCount} rules from ${fileName} are checked.`,
   docs: () => t`Team documentation`,
-  content: (name: string) => t`Content of ${name}`,
+  content: (fileName: string) => t`Content of ${fileName}`,
   unreadable: () => t`This file cannot be read.`,
 }

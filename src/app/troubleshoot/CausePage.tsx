@@ -16,14 +16,14 @@ import styles from './Troubleshoot.module.css'
 import { type ExplainedMessage, addDiagnosisOutput, showCause, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import {
-  AnswerTitle,
+  ResultTitle,
   ClusterConflictNote,
   BackButton,
   ExcerptText,
   NameFields,
   WhatNotToDo,
-  OtherSymptomsList,
-} from './parts.tsx'
+  CollapsedSymptomList,
+} from './result-components.tsx'
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
@@ -31,135 +31,143 @@ import { hasOpenValuesFile } from './diagnosis-input.ts'
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.
 
+/** The URL of this page is `#broken`. The failure simulation returns to it. */
+const troubleshootViewId = 'broken'
+
+/** Matches the position where a command starts after a colon, as in `Run this: kubectl get pods`. */
+const commandStartPattern = /(?<=: )(?=(?:kubectl|docker|journalctl|sudo) )/
+
 interface CausePageProps {
   /** The error message that was recognised in the pasted text. */
-  readonly found: ExplainedMessage
-  /** The cause to show. */
-  readonly answer: CauseAnswer
-  /** The index of that cause among the possible ones. */
-  readonly at: number
+  readonly recognisedMessage: ExplainedMessage
+  readonly cause: CauseAnswer
+  /** The position of `cause` among the possible causes of the message. */
+  readonly causeIndex: number
 }
 
-export function CausePage({ found, answer, at: causeIndex }: CausePageProps): React.JSX.Element {
-  const output = useDiagnosisState((state) => state.typedOutput)
-  const id = useId()
-  const { title, condition, setting, check, steps, notes } = answer
-  // `conflict` is a note that the open values file is about another cluster than the pasted text, or null.
-  const { means: meaning, excerpt, otherClusterNote, also: otherSymptoms } = found
-  const remarks = [
-    ...notes.filter((note) => note !== otherClusterNote),
-    ...(condition ? [condition.text] : []),
-  ]
+interface RepairProps {
+  readonly cause: CauseAnswer
+  /** The values file that is open in the wizard describes another cluster than the pasted text does. */
+  readonly isFileForOtherCluster: boolean
+}
+
+export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
+  const { means: meaning, excerpt, otherClusterNote, also: otherSymptoms } = recognisedMessage
+  const isFileForOtherCluster = otherClusterNote !== null
+  const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
-      <AnswerTitle>{title}</AnswerTitle>
+      <ResultTitle>{cause.title}</ResultTitle>
       <p className={styles['lead']}>{meaning}</p>
       <div className={styles['quote']}>
         <ExcerptText {...excerpt} />
         <BackButton />
       </div>
       <ClusterConflictNote text={otherClusterNote} />
-      {remarks.map((text) => (
-        <Remark key={text} text={text} />
+      {listNotes(cause, otherClusterNote).map((text) => (
+        <CauseNote key={text} text={text} />
       ))}
-      <NameFields commands={[check.command, ...steps.flatMap(({ commands }) => commands)]} />
+      <NameFields commands={allCommands} />
       <Panel>
-        {setting && <FaultySetting setting={setting} isOther={otherClusterNote !== null} />}
-        <div className={styles['check']}>
-          <p id={id}>
-            <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
-          </p>
-          <CommandBlock text={check.command} />
-          <PasteField
-            label={messages.output()}
-            placeholder={messages.addOutput()}
-            value={output}
-            describedBy={id}
-            rows={2}
-            onRead={addDiagnosisOutput}
-          />
-          <div className={styles['others']}>
-            <Button variant="link" onClick={() => showCause(causeIndex + 1)}>
-              {messages.somethingElse()}
-            </Button>
-            {causeIndex > 0 && (
-              <Button variant="link" onClick={() => showCause(causeIndex - 1)}>
-                {messages.previous()}
-              </Button>
-            )}
-          </div>
-        </div>
+        {cause.setting && (
+          <FaultySetting setting={cause.setting} isFileForOtherCluster={isFileForOtherCluster} />
+        )}
+        <ConfirmationCheck check={cause.check} causeIndex={causeIndex} />
       </Panel>
-      <FixSteps answer={answer} isOther={otherClusterNote !== null} />
-      <OtherSymptomsList title={messages.also()} all={otherSymptoms} />
+      <RepairSection cause={cause} isFileForOtherCluster={isFileForOtherCluster} />
+      <CollapsedSymptomList title={messages.also()} symptoms={otherSymptoms} />
     </>
   )
 }
 
-/** Matches the position where a command starts after a colon, as in `Run this: kubectl get pods`. */
-const commandStartPattern = /(?<=: )(?=(?:kubectl|docker|journalctl|sudo) )/
+/**
+ * Lists the notes on a cause, and the condition under which it applies. The note about another cluster is
+ * shown separately.
+ */
+function listNotes({ notes, condition }: CauseAnswer, otherClusterNote: string | null): readonly string[] {
+  const texts = notes.filter((note) => note !== otherClusterNote)
+  if (condition) texts.push(condition.text)
+  return texts
+}
 
-/** A note about the cause. A command at its end gets its own block, so that it can be copied. */
-function Remark({ text }: { readonly text: string }): React.JSX.Element {
+/** Shows a note. A command at its end gets its own block, so that it can be copied. */
+function CauseNote({ text }: { readonly text: string }): React.JSX.Element {
   const commandStart = text.search(commandStartPattern)
+  const hasCommand = commandStart >= 0
   return (
     <div className={styles['remark']}>
-      <p>{commandStart < 0 ? text : text.slice(0, commandStart)}</p>
-      {commandStart >= 0 && <CommandBlock text={text.slice(commandStart)} />}
+      <p>{hasCommand ? text.slice(0, commandStart) : text}</p>
+      {hasCommand && <CommandBlock text={text.slice(commandStart)} />}
     </div>
   )
 }
 
-interface FixStepsProps {
-  readonly answer: CauseAnswer
-  /** True if the open values file is about another cluster than the pasted text. */
-  readonly isOther: boolean
+interface ConfirmationCheckProps {
+  readonly check: CauseAnswer['check']
+  readonly causeIndex: number
 }
 
-/** Lists what must not be done (`never`), and then the steps that fix the cause. */
-function FixSteps({ answer, isOther }: FixStepsProps): React.JSX.Element | null {
-  const heading = useRef<HTMLHeadingElement>(null)
-  // `rule` is the ID of a rule that finds the same fault. For a `failedNode`, the "What if" page replaces the
-  // commands.
-  const { steps, never, failedNode, rule } = answer
-  if (steps.length + never.length === 0 && rule === null) return null
+/**
+ * Shows the command that confirms the cause, a field for its output, and links to the next and the previous
+ * cause.
+ */
+function ConfirmationCheck({ check, causeIndex }: ConfirmationCheckProps): React.JSX.Element {
+  const typedOutput = useDiagnosisState((state) => state.typedOutput)
+  const hintId = useId()
+  return (
+    <div className={styles['check']}>
+      <p id={hintId}>
+        <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
+      </p>
+      <CommandBlock text={check.command} />
+      <PasteField
+        label={messages.output()}
+        placeholder={messages.addOutput()}
+        value={typedOutput}
+        describedBy={hintId}
+        rows={2}
+        onDiagnose={addDiagnosisOutput}
+      />
+      <div className={styles['others']}>
+        <Button variant="link" onClick={() => showCause(causeIndex + 1)}>
+          {messages.somethingElse()}
+        </Button>
+        {causeIndex > 0 && (
+          <Button variant="link" onClick={() => showCause(causeIndex - 1)}>
+            {messages.previous()}
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Lists what the user must not do, and then the steps that repair the cause. */
+function RepairSection({ cause, isFileForOtherCluster }: RepairProps): React.JSX.Element | null {
+  const headingRef = useRef<HTMLHeadingElement>(null)
+  const { steps, never: thingsNotToDo, failedNode, rule: fixingRuleId } = cause
+  const isEmpty = steps.length === 0 && thingsNotToDo.length === 0 && fixingRuleId === null
+  if (isEmpty) return null
+  const canOfferFix = fixingRuleId !== null && !isFileForOtherCluster
+  const needsFileForSimulation = failedNode !== null && !hasOpenValuesFile()
   return (
     <section className={styles['toDo']}>
-      <h2 ref={heading} tabIndex={-1}>
+      <h2 ref={headingRef} tabIndex={-1}>
         {messages.toDo()}
       </h2>
-      <WhatNotToDo texts={never} />
-      {rule !== null && !isOther && <FixButton rule={rule} onApplied={() => heading.current?.focus()} />}
+      <WhatNotToDo texts={thingsNotToDo} />
+      {canOfferFix && <FixButton ruleId={fixingRuleId} onApplied={() => headingRef.current?.focus()} />}
       <ol className={commandStyles['steps']}>
-        {steps.map(({ text, commands, runbook, changes: changesCluster }) => (
-          <li key={text}>
-            <div className={styles['step']}>{text}</div>
-            {changesCluster && <p className={commandStyles['warning']}>{messages.changesCluster()}</p>}
-            {failedNode !== null && hasOpenValuesFile() ? (
-              <Button
-                variant="primary"
-                onClick={() =>
-                  openFailedNode({
-                    realNodeName: failedNode.name,
-                    simulatedNodeName: failedNode.simulated,
-                    returnViewId: 'broken',
-                  })
-                }
-              >
-                {messages.whatIf()}
-              </Button>
-            ) : (
-              commands.map((command) => <CommandBlock key={command} text={command} />)
-            )}
-            {runbook !== undefined && !isOther && hasOpenValuesFile() && (
-              <Button variant="link" onClick={() => openRunbookChapter(runbook)}>
-                {messages.inRunbook()}
-              </Button>
-            )}
-          </li>
+        {steps.map((step) => (
+          <RepairStepItem
+            key={step.text}
+            step={step}
+            cause={cause}
+            isFileForOtherCluster={isFileForOtherCluster}
+          />
         ))}
       </ol>
-      {failedNode !== null && !hasOpenValuesFile() && (
+      {needsFileForSimulation && (
         <Button icon="open" onClick={() => navigate('open')}>
           {messages.openFile()}
         </Button>
@@ -168,31 +176,69 @@ function FixSteps({ answer, isOther }: FixStepsProps): React.JSX.Element | null 
   )
 }
 
+interface RepairStepItemProps extends RepairProps {
+  readonly step: CauseAnswer['steps'][number]
+}
+
+/**
+ * Shows a step with its commands. If the cause is a failed node, a button that simulates the failure replaces
+ * them.
+ */
+function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemProps): React.JSX.Element {
+  const { text, commands, runbook: runbookChapter, changes: changesCluster } = step
+  const { failedNode } = cause
+  const canSimulateFailure = failedNode !== null && hasOpenValuesFile()
+  const canOpenRunbook = runbookChapter !== undefined && !isFileForOtherCluster && hasOpenValuesFile()
+  return (
+    <li>
+      <div className={styles['step']}>{text}</div>
+      {changesCluster && <p className={commandStyles['warning']}>{messages.changesCluster()}</p>}
+      {canSimulateFailure ? (
+        <Button
+          variant="primary"
+          onClick={() => openFailedNode({ realNodeName: failedNode.name, simulatedNodeName: failedNode.simulated, returnViewId: troubleshootViewId })}
+        >
+          {messages.whatIf()}
+        </Button>
+      ) : (
+        commands.map((command) => <CommandBlock key={command} text={command} />)
+      )}
+      {canOpenRunbook && (
+        <Button variant="link" onClick={() => openRunbookChapter(runbookChapter)}>
+          {messages.inRunbook()}
+        </Button>
+      )}
+    </li>
+  )
+}
+
 interface FixButtonProps {
-  readonly rule: string
+  /** The lint rule that detects this cause in a values file. */
+  readonly ruleId: string
   readonly onApplied: () => void
 }
 
-/** The fix of a rule that finds the same fault in the open file. It is shown before it is applied. */
-function FixButton({ rule, onApplied }: FixButtonProps): React.JSX.Element | null {
+/** Offers the rule's fix for the open values file. A dialog previews it before it is applied. */
+function FixButton({ ruleId, onApplied }: FixButtonProps): React.JSX.Element | null {
   const fix = useWizard(
-    ({ view }) => view.findings.find((finding) => finding.rule === rule && finding.fix)?.fix,
+    ({ view }) => view.findings.find((finding) => finding.rule === ruleId && finding.fix)?.fix,
   )
   const [previewedFix, setPreviewedFix] = useState<Fix | null>(null)
   if (!fix) return null
-  const apply = (): void => {
+  const applyFix = (): void => {
     setPreviewedFix(null)
-    const action = { title: messages.undo(), onClick: undo }
-    dispatch(
-      { type: 'fix', patch: fix.patch },
-      { onDone: () => notify({ tone: 'info', text: messages.applied(fix.title), action }) },
-    )
+    const undoAction = { title: messages.undo(), onClick: undo }
+    const reportSuccess = (): void =>
+      notify({ tone: 'info', text: messages.applied(fix.title), action: undoAction })
+    dispatch({ type: 'fix', patch: fix.patch }, { onDone: reportSuccess })
     requestAnimationFrame(onApplied)
   }
   return (
     <div className={styles['fix']}>
       <Button onClick={() => setPreviewedFix(fix)}>{`${fix.title}…`}</Button>
-      {previewedFix && <FixDialog fix={previewedFix} onApply={apply} onClose={() => setPreviewedFix(null)} />}
+      {previewedFix && (
+        <FixDialog fix={previewedFix} onApply={applyFix} onClose={() => setPreviewedFix(null)} />
+      )}
     </div>
   )
 }

@@ -1,4 +1,4 @@
-import { isPathPrefix, listActionableFindings } from '../../core/index.ts'
+import { isPathPrefix, listActionableFindings, type Path } from '../../core/index.ts'
 import type { SettingAtFault } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PathCode } from '../../ui/Text.tsx'
@@ -14,52 +14,78 @@ import { revealLine } from '../base/routing/reveal-in-output.ts'
 
 interface FaultySettingProps {
   readonly setting: SettingAtFault
-  /** True if the open values file is about another cluster than the pasted text. */
-  readonly isOther: boolean
+  /** The values file that is open in the wizard describes another cluster than the pasted text does. */
+  readonly isFileForOtherCluster: boolean
 }
 
 /**
  * On the Troubleshoot page, shows the setting that causes an error, with its value and findings in the open
  * values file, and a link to its field.
  */
-export function FaultySetting({ setting, isOther }: FaultySettingProps): React.JSX.Element {
-  // `value` is the setting's value as text, or null if it has none to show. `versions` is a remark about
-  // chart versions.
-  const { path, value, versions } = setting
-  const hasMatchingFile = hasOpenValuesFile() && !isOther
-  const findings = useDeepEqualSelector(({ view }) =>
+export function FaultySetting({ setting, isFileForOtherCluster }: FaultySettingProps): React.JSX.Element {
+  const { path, value: valueText, versions: chartVersionNote } = setting
+  const hasMatchingFile = hasOpenValuesFile() && !isFileForOtherCluster
+  const findingMessages = useFindingMessages(path)
+  const title = chooseTitle(path)
+  const hasValue = valueText !== null
+  // A value is itself the link to the field. Without one, a button is needed.
+  const needsFieldButton = !hasValue && hasMatchingFile && hasFormField(path)
+  return (
+    <div className={styles['setting']}>
+      {hasValue ? (
+        <p>
+          {`${title}: `}
+          <button
+            type="button"
+            aria-label={messages.openSetting(title, valueText)}
+            onClick={() => showSetting(path)}
+          >
+            <mark>{valueText}</mark>
+          </button>
+        </p>
+      ) : (
+        <p>{title}</p>
+      )}
+      {needsFieldButton && (
+        <Button size="small" onClick={() => showSetting(path)}>
+          {messages.showSetting()}
+        </Button>
+      )}
+      <PathCode path={path.join('.')} />
+      {chartVersionNote !== null && <small> {chartVersionNote}</small>}
+      {hasMatchingFile && findingMessages.map((message) => <p key={message}>{message}</p>)}
+    </div>
+  )
+}
+
+/** Returns the messages of the findings about a setting, or about any setting below it. */
+function useFindingMessages(path: Path): readonly string[] {
+  return useDeepEqualSelector(({ view }) =>
     listActionableFindings(view)
       .filter(({ paths }) => paths.some((findingPath) => isPathPrefix(path, findingPath)))
       .map(({ message }) => message),
   )
-  const dotted = path.join('.')
-  // The fields of a list of flags are each about one flag, so none of their titles names the list.
-  const hasName = findSettingTitle(path) !== dotted && path.at(-1) !== 'extraArgs'
-  const name = hasName ? findSettingTitle(path) : messages.setting()
-  const showSetting = (): void => {
-    if (findFirstFormLocation(path)) return openField(path)
-    // Helm rejects unknown names, which have no field.
-    revealLine(path)
-    navigate('output')
-  }
-  return (
-    <div className={styles['setting']}>
-      <p>
-        {value === null ? name : `${name}: `}
-        {value !== null && (
-          <button type="button" aria-label={messages.openSetting(name, value)} onClick={showSetting}>
-            <mark>{value}</mark>
-          </button>
-        )}
-      </p>
-      {value === null && hasMatchingFile && findFirstFormLocation(path) && (
-        <Button size="small" onClick={showSetting}>
-          {messages.showSetting()}
-        </Button>
-      )}
-      <PathCode path={dotted} />
-      {versions !== null && <small> {versions}</small>}
-      {hasMatchingFile && findings.map((message) => <p key={message}>{message}</p>)}
-    </div>
-  )
+}
+
+/** Returns the title of the setting's field, or else the word "Setting". */
+function chooseTitle(path: Path): string {
+  const titleOrPath = findSettingTitle(path)
+  const hasTitle = titleOrPath !== path.join('.')
+  // `extraArgs` has one field for each flag, so the title would name a single flag instead of the whole list.
+  const isFlagList = path.at(-1) === 'extraArgs'
+  return hasTitle && !isFlagList ? titleOrPath : messages.setting()
+}
+
+function hasFormField(path: Path): boolean {
+  return Boolean(findFirstFormLocation(path))
+}
+
+/**
+ * Opens the setting's field. Without one, as for an unknown key that Helm rejects, it shows the line in the
+ * values file.
+ */
+function showSetting(path: Path): void {
+  if (hasFormField(path)) return openField(path)
+  revealLine(path)
+  navigate('output')
 }

@@ -2,32 +2,32 @@ import type { HealthyDiagnosis } from '../../diagnosis/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
-import { AnswerTitle, BackButton, OtherSymptomsList } from './parts.tsx'
+import { ResultTitle, BackButton, CollapsedSymptomList } from './result-components.tsx'
 import { Symptoms } from './Symptoms.tsx'
 
 /**
  * The Troubleshoot page for pasted output that shows a healthy cluster. It lists the evidence, and offers
  * symptoms in case the user sees something else.
  */
-export function HealthyPage({ healthy }: { readonly healthy: HealthyDiagnosis }): React.JSX.Element {
-  const { proofSentences: reasons, harmlessSymptoms: harmlessLines } = healthy
+export function HealthyPage({ diagnosis }: { readonly diagnosis: HealthyDiagnosis }): React.JSX.Element {
+  const { proofSentences, harmlessSymptoms } = diagnosis
   return (
     <>
-      <AnswerTitle>
+      <ResultTitle>
         <span className={styles['ok']}>
           <Icon name="check" size={20} />
         </span>
         {messages.healthy()}
-      </AnswerTitle>
+      </ResultTitle>
       <div className={styles['quote']}>
         <ul className={styles['because']}>
-          {reasons.map((text) => (
+          {proofSentences.map((text) => (
             <li key={text}>{text}</li>
           ))}
         </ul>
         <BackButton />
       </div>
-      <OtherSymptomsList title={messages.harmless()} all={harmlessLines} />
+      <CollapsedSymptomList title={messages.harmless()} symptoms={harmlessSymptoms} />
       <Symptoms title={messages.seeElse()} />
     </>
   )

@@ -17,39 +17,37 @@ interface PasteFieldProps {
   readonly value: string
   /** Id of a text that explains what to paste. */
   readonly describedBy: string
-  readonly hasFocus?: boolean
+  readonly shouldTakeFocus?: boolean
   readonly rows?: number
-  readonly onRead: (text: string) => void
+  readonly onDiagnose: (text: string) => void
 }
 
-/** Pasted text is diagnosed at once, typed text on request. */
+/** Pasted text is diagnosed at once, and typed text when the user presses the button. */
 export function PasteField(props: PasteFieldProps): React.JSX.Element {
-  const { label, placeholder, value, describedBy, hasFocus = false, rows = 5, onRead } = props
-  const { isDiagnosing, inputError } = useDiagnosisState()
-  const field = useRef<HTMLTextAreaElement>(null)
-  const isLong = value.length > maxShownChars
+  const { label, placeholder, value, describedBy, shouldTakeFocus = false, rows = 5, onDiagnose } = props
+  const textAreaRef = useRef<HTMLTextAreaElement>(null)
+  const isTooLongToShow = value.length > maxShownChars
   useEffect(() => {
-    if (hasFocus && !isLong) field.current?.focus()
-  }, [hasFocus, isLong])
+    if (shouldTakeFocus && !isTooLongToShow) textAreaRef.current?.focus()
+  }, [shouldTakeFocus, isTooLongToShow])
   // A very long text is diagnosed without being put into the field.
-  const onPaste = (event: React.ClipboardEvent): void => {
-    const text = event.clipboardData.getData('text/plain')
-    if (text.length <= maxShownChars) return
+  const interceptLongPaste = (event: React.ClipboardEvent): void => {
+    const pastedText = event.clipboardData.getData('text/plain')
+    if (pastedText.length <= maxShownChars) return
     event.preventDefault()
-    onRead(value === '' ? text : `${value}\n${text}`)
+    onDiagnose(value === '' ? pastedText : `${value}\n${pastedText}`)
+  }
+  const handleChange = ({ target, nativeEvent }: React.ChangeEvent<HTMLTextAreaElement>): void => {
+    if (isPasteOrDrop(nativeEvent)) onDiagnose(target.value)
+    else setTypedDiagnosisText(target.value)
   }
   return (
     <>
-      {isLong ? (
-        <div className={styles['long']}>
-          {messages.longText(value.length.toLocaleString(getLanguageId()))}
-          <Button variant="link" onClick={() => setTypedDiagnosisText('')}>
-            {messages.remove()}
-          </Button>
-        </div>
+      {isTooLongToShow ? (
+        <LongTextPlaceholder characterCount={value.length} />
       ) : (
         <textarea
-          ref={field}
+          ref={textAreaRef}
           className={styles['field']}
           aria-label={label}
           aria-describedby={describedBy}
@@ -59,36 +57,55 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
           spellCheck={false}
           rows={rows}
           value={value}
-          onPaste={onPaste}
-          onChange={({ target, nativeEvent }) => {
-            // The input type is `insertFromPaste` or `insertFromDrop`, for example.
-            const isPasted =
-              'inputType' in nativeEvent && String(nativeEvent.inputType).startsWith('insertFrom')
-            if (isPasted) onRead(target.value)
-            else setTypedDiagnosisText(target.value)
-          }}
+          onPaste={interceptLongPaste}
+          onChange={handleChange}
         />
       )}
-      <div className={styles['below']}>
-        {value.trim() !== '' && !isDiagnosing && !inputError && (
-          <Button onClick={() => onRead(value)}>{messages.find()}</Button>
-        )}
-        <FileButton />
-        <output>
-          {isDiagnosing && <span className={styles['reading']}>{messages.reading()}</span>}
-          {inputError && <VerdictLine tone="error">{messages.problems[inputError]()}</VerdictLine>}
-        </output>
-      </div>
+      <ButtonsAndStatus value={value} onDiagnose={onDiagnose} />
     </>
   )
 }
 
+/** The input type of such an event is `insertFromPaste` or `insertFromDrop`, for example. */
+function isPasteOrDrop(event: Event): boolean {
+  return 'inputType' in event && String(event.inputType).startsWith('insertFrom')
+}
+
+function LongTextPlaceholder({ characterCount }: { readonly characterCount: number }): React.JSX.Element {
+  return (
+    <div className={styles['long']}>
+      {messages.longText(characterCount.toLocaleString(getLanguageId()))}
+      <Button variant="link" onClick={() => setTypedDiagnosisText('')}>
+        {messages.remove()}
+      </Button>
+    </div>
+  )
+}
+
+function ButtonsAndStatus({
+  value,
+  onDiagnose,
+}: Pick<PasteFieldProps, 'value' | 'onDiagnose'>): React.JSX.Element {
+  const { isDiagnosing, inputError } = useDiagnosisState()
+  const canDiagnose = value.trim() !== '' && !isDiagnosing && !inputError
+  return (
+    <div className={styles['below']}>
+      {canDiagnose && <Button onClick={() => onDiagnose(value)}>{messages.find()}</Button>}
+      <FileButton />
+      <output>
+        {isDiagnosing && <span className={styles['reading']}>{messages.reading()}</span>}
+        {inputError && <VerdictLine tone="error">{messages.problems[inputError]()}</VerdictLine>}
+      </output>
+    </div>
+  )
+}
+
 function FileButton(): React.JSX.Element {
-  const input = useRef<HTMLInputElement>(null)
+  const fileInputRef = useRef<HTMLInputElement>(null)
   return (
     <>
       <input
-        ref={input}
+        ref={fileInputRef}
         type="file"
         hidden
         aria-label={messages.chooseFile()}
@@ -99,7 +116,7 @@ function FileButton(): React.JSX.Element {
           target.value = ''
         }}
       />
-      <Button variant="link" onClick={() => input.current?.click()}>
+      <Button variant="link" onClick={() => fileInputRef.current?.click()}>
         {messages.chooseFile()}
       </Button>
     </>

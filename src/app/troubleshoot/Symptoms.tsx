@@ -10,31 +10,37 @@ import styles from './Symptoms.module.css'
 interface SymptomsProps {
   readonly title: string
   /** The symptoms that resemble the pasted text. They come first. */
-  readonly likely?: readonly SymptomChoice[]
+  readonly likelySymptoms?: readonly SymptomChoice[]
 }
+
+interface SymptomGroup {
+  readonly heading: string
+  readonly symptoms: readonly SymptomChoice[]
+}
+
+/** The name and namespace of the release are only used in commands, which this list does not show. */
+const unnamedRelease = {}
 
 /**
  * On the Troubleshoot page, lists symptoms in groups, so that people without an error message can choose one.
  */
-export function Symptoms({ title, likely = [] }: SymptomsProps): React.JSX.Element {
+export function Symptoms({ title, likelySymptoms = [] }: SymptomsProps): React.JSX.Element {
   const deploymentMode = useWizard(({ config }) => detectDeploymentMode(config.overrides))
-  // Only the titles are shown, so the release, whose names the commands need, is left empty.
-  const symptoms = useMemo(() => listSymptomChoices({}, deploymentMode), [deploymentMode])
-  const groups = [...new Set(symptoms.map(({ group }) => group))].map(
-    (group) => [group, symptoms.filter((choice) => choice.group === group)] as const,
-  )
-  if (likely.length > 0) groups.unshift([messages.likely(), [...likely]])
+  const allSymptoms = useMemo(() => listSymptomChoices(unnamedRelease, deploymentMode), [deploymentMode])
+  const likelyGroups =
+    likelySymptoms.length > 0 ? [{ heading: messages.likely(), symptoms: likelySymptoms }] : []
+  const groups = [...likelyGroups, ...groupSymptoms(allSymptoms)]
   return (
     <Group title={title}>
       <Panel className={styles['symptoms']}>
-        {groups.map(([group, choices]) => (
-          <section key={group} aria-label={group}>
-            <h3>{group}</h3>
+        {groups.map(({ heading, symptoms }) => (
+          <section key={heading} aria-label={heading}>
+            <h3>{heading}</h3>
             <ul>
-              {choices.map((choice) => (
-                <li key={choice.id}>
-                  <button type="button" onClick={() => chooseSymptom(choice.id)}>
-                    {choice.title}
+              {symptoms.map((symptom) => (
+                <li key={symptom.id}>
+                  <button type="button" onClick={() => chooseSymptom(symptom.id)}>
+                    {symptom.title}
                   </button>
                 </li>
               ))}
@@ -44,4 +50,9 @@ export function Symptoms({ title, likely = [] }: SymptomsProps): React.JSX.Eleme
       </Panel>
     </Group>
   )
+}
+
+function groupSymptoms(symptoms: readonly SymptomChoice[]): readonly SymptomGroup[] {
+  const headings = [...new Set(symptoms.map(({ group }) => group))]
+  return headings.map((heading) => ({ heading, symptoms: symptoms.filter(({ group }) => group === heading) }))
 }

@@ -13,79 +13,103 @@ import {
   useDiagnosisState,
 } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
-import { MorePage } from './MorePage.tsx'
+import { RequestOutputPage } from './RequestOutputPage.tsx'
 import { PasteField } from './PasteField.tsx'
 import { Symptoms } from './Symptoms.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
 
-/**
- * Finds out what is wrong with a running virtual cluster, from pasted output or a symptom, and how to fix it.
- */
+// The Troubleshoot task. It finds out what is wrong with a running virtual cluster, and how to fix it. The
+// user pastes output or chooses a symptom on the input page, and then gets one of three result pages.
+
+const inputPageHash = '#broken'
+const resultPageHash = '#broken/answer'
+
 export default function Troubleshoot(): React.JSX.Element {
   const stage = useDiagnosisState((state) => state.stage)
   const values = useWizard(({ config }) => config.overrides)
   useEffect(() => {
     document.title = messages.pageTitle()
-    const text = takeTextToDiagnose()
-    if (text !== '') startDiagnosis(text)
-    return registerDropReader(diagnoseDropped)
   }, [])
+  useEffect(diagnoseHandedOverText, [])
+  useEffect(() => registerDropReader(diagnoseDropped), [])
   useEffect(refreshDiagnosis, [values])
-  useStageAddress(stage)
+  useUrlForStage(stage)
   return (
     <div className={styles['page']}>
-      <CurrentStage />
+      <CurrentPage />
     </div>
   )
 }
 
-function CurrentStage(): React.JSX.Element {
-  // `found` is the recognised message with its possible causes (`answers`). `round` changes with each result,
-  // so that its page mounts again and takes the focus.
-  const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
-  const answer = recognisedMessage?.answers[causeIndex]
-  if (stage === 'answer' && recognisedMessage && answer)
-    return <CausePage key={resultCount} found={recognisedMessage} answer={answer} at={causeIndex} />
-  if (stage === 'healthy' && healthyResult) return <HealthyPage key={resultCount} healthy={healthyResult} />
-  return stage === 'more' ? <MorePage key={resultCount} /> : <AskPage />
+/** Another part of the wizard may have left a text to diagnose before it opened this task. */
+function diagnoseHandedOverText(): void {
+  const text = takeTextToDiagnose()
+  if (text !== '') startDiagnosis(text)
 }
 
-/** Gives the answer its own address, so that the browser's back button returns from it to the text. */
-function useStageAddress(stage: string): void {
+/** Gives the result pages their own URL, so that the browser's back button returns to the input page. */
+function useUrlForStage(stage: string): void {
   useEffect(() => {
-    const address = stage === 'ask' ? '#broken' : '#broken/answer'
-    if (location.hash !== address) location.hash = address
-    const onHashChange = (): void => {
-      if (location.hash === '#broken' && stage !== 'ask') returnToQuestion()
+    const isInputPage = stage === 'ask'
+    const expectedHash = isInputPage ? inputPageHash : resultPageHash
+    if (location.hash !== expectedHash) location.hash = expectedHash
+    const handleBackNavigation = (): void => {
+      if (location.hash === inputPageHash && !isInputPage) returnToQuestion()
     }
-    window.addEventListener('hashchange', onHashChange)
-    return () => window.removeEventListener('hashchange', onHashChange)
+    window.addEventListener('hashchange', handleBackNavigation)
+    return () => window.removeEventListener('hashchange', handleBackNavigation)
   }, [stage])
 }
 
-function AskPage(): React.JSX.Element {
+/**
+ * Shows the page for the stage. Its key changes with each result, so that it mounts again and takes the
+ * focus.
+ */
+function CurrentPage(): React.JSX.Element {
+  const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
+  const cause = recognisedMessage?.answers[causeIndex]
+  const isCauseShown = stage === 'answer'
+  const needsMoreOutput = stage === 'more'
+  if (isCauseShown && recognisedMessage && cause) {
+    return (
+      <CausePage
+        key={resultCount}
+        recognisedMessage={recognisedMessage}
+        cause={cause}
+        causeIndex={causeIndex}
+      />
+    )
+  }
+  if (stage === 'healthy' && healthyResult) return <HealthyPage key={resultCount} diagnosis={healthyResult} />
+  if (needsMoreOutput) return <RequestOutputPage key={resultCount} />
+  return <InputPage />
+}
+
+function InputPage(): React.JSX.Element {
   const text = useDiagnosisState((state) => state.text)
-  const name = useWizard(({ config }) => (isNameAssumed(config) ? null : config.release.name))
-  const hint = useId()
+  const knownReleaseName = useWizard(({ config }) => (isNameAssumed(config) ? null : config.release.name))
+  const hintId = useId()
   return (
     <>
       <h1 tabIndex={-1}>{messages.title()}</h1>
       {hasOpenValuesFile() && (
         <p className={styles['lead']}>
-          {name === null ? messages.comparedWithValues() : messages.comparedWith(name)}
+          {knownReleaseName === null
+            ? messages.comparedWithValues()
+            : messages.comparedWith(knownReleaseName)}
         </p>
       )}
       <div className={styles['label']}>
         <span aria-hidden="true">{messages.paste()}</span>
-        <small id={hint}>{messages.stays()}</small>
+        <small id={hintId}>{messages.stays()}</small>
       </div>
       <PasteField
         label={messages.paste()}
         placeholder={messages.examples()}
         value={text}
-        describedBy={hint}
-        hasFocus
-        onRead={startDiagnosis}
+        describedBy={hintId}
+        shouldTakeFocus
+        onDiagnose={startDiagnosis}
       />
       <Symptoms title={messages.orChoose()} />
     </>

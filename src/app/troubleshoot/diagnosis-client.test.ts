@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { DiagnosisInput } from '../../diagnosis/index.ts'
-import { createDiagnosisClient } from './diagnosis-client.ts'
+import { DiagnosisClient } from './diagnosis-client.ts'
 import type { DiagnosisReply, DiagnosisRequest } from './serve-diagnoses.ts'
 
 const question = (text: string): DiagnosisInput => ({ text, values: null })
@@ -18,7 +18,7 @@ function openClient() {
     reply: (reply: DiagnosisReply) => void
     fail: () => void
   }[] = []
-  const ask = createDiagnosisClient((reply, fail) => {
+  const client = new DiagnosisClient((reply, fail) => {
     const worker = { asked: [] as string[], isEnded: false, reply, fail }
     workers.push(worker)
     return {
@@ -28,7 +28,7 @@ function openClient() {
       end: () => void (worker.isEnded = true),
     }
   })
-  return { ask, workers }
+  return { ask: (input: DiagnosisInput) => client.diagnose(input), workers }
 }
 
 test('a newer text replaces one that is being read, whose answer is ignored', async () => {

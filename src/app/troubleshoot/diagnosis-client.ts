@@ -5,48 +5,60 @@ import type { DiagnosisReply, DiagnosisRequest } from './serve-diagnoses.ts'
 
 // The main-thread side of the diagnosis worker, which finds the cause of an error in a pasted text.
 
-type Answer = Diagnosis | { readonly kind: 'failed' }
+type DiagnosisOutcome = Diagnosis | { readonly kind: 'failed' }
 
 /**
- * Asks about a text. Null if a newer question has replaced this one; a null question only cancels the one
- * before.
+ * Has the worker diagnose one input at a time; a new input replaces the one before. The worker is started on
+ * first use, and it gets an input only after it has replied that it is ready.
  */
-export type AskDiagnosis = (question: DiagnosisInput | null) => Promise<Answer | null>
+export class DiagnosisClient {
+  readonly #worker: WorkerClient<DiagnosisRequest, DiagnosisReply, DiagnosisOutcome>
+  #workerState: 'starting' | 'idle' | 'busy' = 'starting'
+  /** The input that waits for the worker to become ready. */
+  #queuedInput: DiagnosisInput | null = null
 
-/** Sends one question at a time. A worker that is still reading an older text is terminated. */
-export function createDiagnosisClient(
-  start: WorkerConnector<DiagnosisRequest, DiagnosisReply>,
-): AskDiagnosis {
-  let state: 'starting' | 'idle' | 'busy' = 'starting'
-  /** The question that waits for the worker to start. */
-  let queuedQuestion: DiagnosisInput | null = null
-  const sendQueued = (): void => {
-    if (!queuedQuestion || state !== 'idle') return
-    const question = queuedQuestion
-    queuedQuestion = null
-    state = 'busy'
-    worker.post({ kind: 'ask', question })
-  }
-  const onReply = (reply: DiagnosisReply): void => {
-    if (reply.kind === 'failed') return worker.stopAndFailRequests()
-    state = 'idle'
-    if (reply.kind === 'ready') sendQueued()
-    else worker.resolvePendingRequests(reply)
-  }
-  const worker = new WorkerClient<DiagnosisRequest, DiagnosisReply, Answer>(start, {
-    onReply,
-    failureResult: { kind: 'failed' },
-  })
-  return async (question) => {
-    worker.resolvePendingRequests(null)
-    if (state === 'busy') worker.stop()
-    queuedQuestion = question
-    if (!question) return null
-    return worker.sendAndAwaitResult(() => {
-      if (worker.isRunning) return sendQueued()
-      state = 'starting'
-      worker.start()
-      worker.post({ kind: 'begin', language: getLanguageId() })
+  constructor(connectToWorker: WorkerConnector<DiagnosisRequest, DiagnosisReply>) {
+    this.#worker = new WorkerClient<DiagnosisRequest, DiagnosisReply, DiagnosisOutcome>(connectToWorker, {
+      onReply: (reply) => this.#handleReply(reply),
+      failureResult: { kind: 'failed' },
     })
+  }
+
+  /** Resolves with null if the diagnosis is cancelled, or replaced by a newer one. */
+  async diagnose(input: DiagnosisInput): Promise<DiagnosisOutcome | null> {
+    this.cancel()
+    this.#queuedInput = input
+    return this.#worker.sendAndAwaitResult(() => {
+      if (this.#worker.isRunning) this.#sendQueuedInput()
+      else this.#startWorker()
+    })
+  }
+
+  /** Resolves the pending diagnosis with null. A worker that is still busy with it is terminated. */
+  cancel(): void {
+    this.#worker.resolvePendingRequests(null)
+    if (this.#workerState === 'busy') this.#worker.stop()
+    this.#queuedInput = null
+  }
+
+  #startWorker(): void {
+    this.#workerState = 'starting'
+    this.#worker.start()
+    this.#worker.post({ kind: 'begin', language: getLanguageId() })
+  }
+
+  #sendQueuedInput(): void {
+    const input = this.#queuedInput
+    if (!input || this.#workerState !== 'idle') return
+    this.#queuedInput = null
+    this.#workerState = 'busy'
+    this.#worker.post({ kind: 'ask', question: input })
+  }
+
+  #handleReply(reply: DiagnosisReply): void {
+    if (reply.kind === 'failed') return this.#worker.stopAndFailRequests()
+    this.#workerState = 'idle'
+    if (reply.kind === 'ready') this.#sendQueuedInput()
+    else this.#worker.resolvePendingRequests(reply)
   }
 }

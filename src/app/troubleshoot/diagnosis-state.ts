@@ -8,7 +8,7 @@ import type {
 } from '../../diagnosis/index.ts'
 import { decodeFile } from '../../core/index.ts'
 import type { DroppedContent } from '../base/state/dropped.ts'
-import { askDiagnosis } from './ask-diagnosis.ts'
+import { diagnosisClient } from './ask-diagnosis.ts'
 import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 
 // The state and actions of the Troubleshoot page. The user pastes a text or chooses a symptom, and a worker
@@ -190,8 +190,7 @@ async function runTask(task: DiagnosisTask): Promise<void> {
 
 function cancelDiagnosis(): void {
   pendingTask = null
-  // A request without input cancels the one in progress.
-  void askDiagnosis(null)
+  diagnosisClient.cancel()
 }
 
 async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
@@ -249,7 +248,7 @@ async function diagnose(
   { symptomId }: { readonly symptomId: string | null },
 ): Promise<Result | null> {
   const input = buildDiagnosisInput(text, { choice: symptomId, enteredNames: getState().enteredNames })
-  const diagnosis = await askDiagnosis(input)
+  const diagnosis = await diagnosisClient.diagnose(input)
   return diagnosis && toResult(diagnosis)
 }
 

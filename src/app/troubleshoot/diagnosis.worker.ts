@@ -3,5 +3,5 @@ import { type DiagnosisRequest, serveDiagnoses } from './serve-diagnoses.ts'
 // The worker that finds the cause of an error in a pasted text. It runs off the main thread, because a long
 // log takes seconds.
 
-const serve = serveDiagnoses((reply) => postMessage(reply))
-addEventListener('message', ({ data }: MessageEvent<DiagnosisRequest>) => void serve(data))
+const handleRequest = serveDiagnoses((reply) => postMessage(reply))
+addEventListener('message', ({ data }: MessageEvent<DiagnosisRequest>) => void handleRequest(data))

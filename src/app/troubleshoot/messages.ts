@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 // The texts of the Troubleshoot page.
 
 export const messages = {
-  /** The same for all texts, because browsers keep titles in their history. */
+  /** The title never depends on what the user pasted, because browsers keep titles in their history. */
   pageTitle: () => `${t`Troubleshoot`} - vCluster Wizard`,
   title: () => t`What is broken?`,
   paste: () => t`Paste what you see`,
@@ -17,7 +17,7 @@ export const messages = {
   comparedWithValues: () => t`Answers also use the values that are open in Configure.`,
   chooseFile: () => t`Choose a file`,
   reading: () => t`Reading the text…`,
-  longText: (count: string) => t`${count} characters of text`,
+  longText: (formattedCount: string) => t`${formattedCount} characters of text`,
   remove: () => t`Remove`,
   problems: {
     'too-long': () => t`The text is longer than 20 MiB. Use only its end.`,
@@ -50,7 +50,7 @@ export const messages = {
   inRunbook: () => t`Show the commands in the runbook`,
   openFile: () => t`Open your values file`,
   also: () => t`Also seen`,
-  applied: (fix: string) => t`Applied: ${fix}`,
+  applied: (fixTitle: string) => t`Applied: ${fixTitle}`,
   undo: () => t`Undo`,
 
   runThis: () => t`Run this and paste the output`,
@@ -60,7 +60,7 @@ export const messages = {
   noneLeft: () => t`The cause is not known yet`,
   onlyShows: (meaning: string) => t`This only shows: ${meaning}`,
   noKnown: () => t`No known error matches this message.`,
-  from: (who: string, line: number) => t`${who}, line ${line}`,
+  from: (programName: string, line: number) => t`${programName}, line ${line}`,
   line: (line: number) => t`Line ${line}`,
   noneLeftHelp: () => t`The output of this command may show it.`,
 }

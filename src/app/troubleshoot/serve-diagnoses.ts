@@ -18,30 +18,35 @@ export type DiagnosisRequest =
 
 export type DiagnosisReply = { readonly kind: 'ready' } | { readonly kind: 'failed' } | Diagnosis
 
-/** Returns the worker's request handler, which sends its answers through `reply`. */
+/** Returns the worker's request handler. */
 export function serveDiagnoses(
-  reply: (reply: DiagnosisReply) => void,
+  sendReply: (reply: DiagnosisReply) => void,
 ): (request: DiagnosisRequest) => Promise<void> {
-  let facts: DiagnosisReferenceData | null = null
+  let referenceData: DiagnosisReferenceData | null = null
   return async (request) => {
     try {
       if (request.kind === 'begin') {
         await loadLocale(request.language)
         await loadDiagnosisMessages()
-        facts = await loadDiagnosisReferenceData()
-        reply({ kind: 'ready' })
-      } else if (facts) reply(diagnose(request.question, facts))
+        referenceData = await loadDiagnosisReferenceData()
+        sendReply({ kind: 'ready' })
+        return
+      }
+      // The page waits for `ready` before it asks. An earlier question would get no reply.
+      if (referenceData) sendReply(diagnose(request.question, referenceData))
     } catch {
-      reply({ kind: 'failed' })
+      sendReply({ kind: 'failed' })
     }
   }
 }
 
 /**
- * If the text turns out to be about another cluster than the open values, diagnoses it again without them.
+ * Diagnoses a text. If it turns out to be about another cluster than the given values, it is diagnosed again
+ * without them.
  */
-function diagnose(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
-  const diagnosis = diagnoseInput(question, facts)
-  const isAboutOther = 'otherClusterNote' in diagnosis && diagnosis.otherClusterNote !== null
-  return isAboutOther && question.values ? diagnoseInput({ ...question, values: null }, facts) : diagnosis
+function diagnose(input: DiagnosisInput, referenceData: DiagnosisReferenceData): Diagnosis {
+  const diagnosis = diagnoseInput(input, referenceData)
+  const isAboutOtherCluster = 'otherClusterNote' in diagnosis && diagnosis.otherClusterNote !== null
+  if (isAboutOtherCluster && input.values) return diagnoseInput({ ...input, values: null }, referenceData)
+  return diagnosis
 }

@@ -4,7 +4,7 @@ import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
 import { applyFirstStart } from '../base/loading/first-start.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
-import { createDiagnosisClient } from './diagnosis-client.ts'
+import { DiagnosisClient } from './diagnosis-client.ts'
 import { returnToQuestion, useDiagnosisState } from './diagnosis-state.ts'
 import { serveDiagnoses } from './serve-diagnoses.ts'
 import type { Config } from '../../core/config.ts'
@@ -12,7 +12,7 @@ import { initialConfig, setInitialConfig } from '../base/state/initial-config.ts
 
 // There are no workers here. The browser tests read a log in one.
 vi.mock('./ask-diagnosis.ts', () => ({
-  askDiagnosis: createDiagnosisClient((onReply) => {
+  diagnosisClient: new DiagnosisClient((onReply) => {
     const serve = serveDiagnoses(onReply)
     return { post: (request) => void serve(request), end: () => {} }
   }),

@@ -9,21 +9,25 @@ import styles from './TeamStarts.module.css'
  * Shown on the first step if a team file is in use. It names the team's rules, and offers the team's own
  * starting points (ready-made values).
  */
-export default function TeamStarts({ file }: { readonly file: SiteTeamFile }): React.JSX.Element {
-  // `read` is the result of parsing the file. An invalid file has no starting points.
-  const startingPoints = file.read.ok ? (file.read.team.startingPoints ?? []) : []
+export default function TeamStartingPoints({
+  teamFile,
+}: {
+  readonly teamFile: SiteTeamFile
+}): React.JSX.Element {
+  const parseResult = teamFile.read
+  const startingPoints = parseResult.ok ? (parseResult.team.startingPoints ?? []) : []
   return (
     <div className={styles['starts']}>
       <Button variant="link" icon="shield" onClick={() => openDialog({ name: 'team' })}>
-        {formatTeamTitle(file)}
+        {formatTeamTitle(teamFile)}
       </Button>
       <ul aria-label={messages.teamStartingPoints()}>
-        {startingPoints.map((point) => (
-          <li key={point.title}>
-            <Button size="small" onClick={() => chooseTeamStart(point)}>
-              {point.title}
+        {startingPoints.map((startingPoint) => (
+          <li key={startingPoint.title}>
+            <Button size="small" onClick={() => chooseTeamStart(startingPoint)}>
+              {startingPoint.title}
             </Button>
-            {point.summary}
+            {startingPoint.summary}
           </li>
         ))}
       </ul>

@@ -5,20 +5,21 @@ import { dispatchAnswer, computeConfigAfterAnswer } from '../base/state/dispatch
 import { useWizard } from '../base/state/store.ts'
 import styles from './Options.module.css'
 
-interface OwnValuesProps {
-  /** The answer to the question `preset` that restores the user's values. */
+interface OwnValuesOptionProps {
+  /** Choosing this answer to the question `preset` restores the user's values. */
   readonly answer: string
   readonly isChosen: boolean
 }
 
 /**
- * The option "Your own values" among the starting points (ready-made configurations). It represents values
- * that match none of them, so that the user can return to those values.
+ * The radio button "Your own values" among the presets (ready-made configurations) on the first step. It
+ * represents values that match none of them, so that the user can return to those values.
  */
-export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.JSX.Element {
+export default function OwnValuesOption({ answer, isChosen }: OwnValuesOptionProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const catalog = useWizard((state) => state.catalog)
-  const ownConfig = isChosen ? config : computeConfigAfterAnswer('preset', answer, config)
+  const configIfChosen = isChosen ? config : computeConfigAfterAnswer('preset', answer, config)
+  const valuesSummary = describeOwnValues(deriveValuesOnly(configIfChosen, catalog), configIfChosen)
   return (
     <label className={styles['own']}>
       <input
@@ -29,8 +30,7 @@ export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.J
         onChange={() => dispatchAnswer('preset', answer)}
       />
       <span>
-        {t`Your own values`}{' '}
-        <small>{describeOwnValues(deriveValuesOnly(ownConfig, catalog), ownConfig)}</small>
+        {t`Your own values`} <small>{valuesSummary}</small>
       </span>
     </label>
   )

@@ -9,27 +9,27 @@ import styles from './Troubleshoot.module.css'
 import { returnToQuestion, setEnteredNames, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 
-// Small components that the pages of Troubleshoot share.
+// Small components that the result pages of Troubleshoot share.
 
-/** The title of an answer. It takes the focus, so that screen readers announce it. */
-export function AnswerTitle({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
-  const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => heading.current?.focus(), [])
+/** The title of a result page. It takes the focus, so that screen readers announce it. */
+export function ResultTitle({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
+  const headingRef = useRef<HTMLHeadingElement>(null)
+  useEffect(() => headingRef.current?.focus(), [])
   return (
-    <h1 ref={heading} tabIndex={-1}>
+    <h1 ref={headingRef} tabIndex={-1}>
       {children}
     </h1>
   )
 }
 
-/** Returns to the text and the symptoms. */
+/** Returns to the first page, where the user pastes a text or chooses a symptom. */
 export const BackButton = (): React.JSX.Element => (
   <Button variant="link" onClick={returnToQuestion}>
     {messages.back()}
   </Button>
 )
 
-/** Says that the open file is about another cluster. */
+/** Says that the open values file is about another cluster than the pasted text. */
 export function ClusterConflictNote({ text }: { readonly text: string | null }): React.JSX.Element | null {
   if (text === null) return null
   return (
@@ -40,20 +40,25 @@ export function ClusterConflictNote({ text }: { readonly text: string | null }):
   )
 }
 
-interface SeenListProps {
+interface CollapsedSymptomListProps {
   readonly title: string
-  readonly all: readonly SeenSymptom[]
+  readonly symptoms: readonly SeenSymptom[]
 }
 
-/** Further symptoms in the text. */
-export function OtherSymptomsList({ title, all }: SeenListProps): React.JSX.Element | null {
+/**
+ * Lists symptoms that were found in the pasted text, with their meaning and their line. It starts collapsed.
+ */
+export function CollapsedSymptomList({
+  title,
+  symptoms,
+}: CollapsedSymptomListProps): React.JSX.Element | null {
   const [isOpen, setOpen] = useState(false)
-  if (all.length === 0) return null
+  if (symptoms.length === 0) return null
   return (
     <Panel className={styles['also']}>
-      <Fold title={title} value={all.length} open={isOpen} onToggle={() => setOpen(!isOpen)}>
+      <Fold title={title} value={symptoms.length} open={isOpen} onToggle={() => setOpen(!isOpen)}>
         <ul>
-          {all.map(({ symptom, means: meaning, excerpt }) => (
+          {symptoms.map(({ symptom, means: meaning, excerpt }) => (
             <li key={symptom}>
               {meaning}
               <ExcerptText {...excerpt} isSmall />
@@ -66,16 +71,17 @@ export function OtherSymptomsList({ title, all }: SeenListProps): React.JSX.Elem
 }
 
 /** Commands contain these words in place of names that are not known. */
-const placeholderPatterns = { name: /\bNAME\b/, namespace: /\bNAMESPACE\b/ } as const
+const unknownNamePatterns = { name: /\bNAME\b/, namespace: /\bNAMESPACE\b/ } as const
 
 /** Asks for names that commands need and that neither the open file nor the text contains. */
 export function NameFields({ commands }: { readonly commands: readonly string[] }): React.JSX.Element | null {
   const id = useId()
   const enteredNames = useDiagnosisState((state) => state.enteredNames)
-  // A field stays once the user has typed into it, although its placeholder is then gone.
+  const isNeededByCommand = (key: keyof typeof unknownNamePatterns): boolean =>
+    commands.some((command) => unknownNamePatterns[key].test(command))
+  // A field stays once the user has typed into it, although the commands then contain the real name.
   const missingNames = (['name', 'namespace'] as const).filter(
-    (key) =>
-      enteredNames[key] !== undefined || commands.some((command) => placeholderPatterns[key].test(command)),
+    (key) => enteredNames[key] !== undefined || isNeededByCommand(key),
   )
   if (missingNames.length === 0) return null
   return (
@@ -98,32 +104,42 @@ export function NameFields({ commands }: { readonly commands: readonly string[] 
 /**
  * Matches the space between two sentences: after a full stop, but not that of an abbreviation such as `e.g.`.
  */
-const sentenceEnd = /(?<=[^\s.]{2}\.) (?=\p{Lu})/u
+const sentenceBoundaryPattern = /(?<=[^\s.]{2}\.) (?=\p{Lu})/u
 
-/**
- * Lists actions that would lose data or access. In each sentence, the part before a colon is bold, and the
- * reason follows.
- */
+/** Matches the space after a colon. */
+const colonBoundaryPattern = /(?<=:) /
+
+/** Lists actions that would lose data or access, with one paragraph for each sentence. */
 export function WhatNotToDo({ texts }: { readonly texts: readonly string[] }): React.JSX.Element | null {
   if (texts.length === 0) return null
+  const sentences = texts.flatMap((text) => text.split(sentenceBoundaryPattern))
   return (
     <section aria-label={messages.never()} className={styles['never']}>
       <Icon name="error" size={15} />
       <div>
-        {texts
-          .flatMap((text) => text.split(sentenceEnd))
-          .map((sentence) => {
-            const [warning, ...reasonParts] = sentence.split(/(?<=:) /)
-            return (
-              <p key={sentence}>
-                <b>{warning}</b> {reasonParts.join(' ')}
-              </p>
-            )
-          })}
+        {sentences.map((sentence) => (
+          <WarningSentence key={sentence} sentence={sentence} />
+        ))}
       </div>
     </section>
   )
 }
+
+/**
+ * Shows a sentence such as "Do not delete the volume: it has the data." The part up to the first colon is
+ * bold.
+ */
+function WarningSentence({ sentence }: { readonly sentence: string }): React.JSX.Element {
+  const [warning, ...reasonParts] = sentence.split(colonBoundaryPattern)
+  return (
+    <p>
+      <b>{warning}</b> {reasonParts.join(' ')}
+    </p>
+  )
+}
+
+const trailingWordPattern = /\w+$/
+const leadingWordPattern = /^\w+/
 
 interface ExcerptProps extends Omit<Excerpt, 'line'> {
   readonly isSmall?: boolean
@@ -133,15 +149,17 @@ interface ExcerptProps extends Omit<Excerpt, 'line'> {
  * Quotes a part of the pasted text, and highlights the match from `start` to `end`, extended to whole words.
  */
 export function ExcerptText({ text, start, end, isSmall }: ExcerptProps): React.JSX.Element {
-  const markStart = text.slice(0, start).replace(/\w+$/, '').length
-  const markEnd = text.length - text.slice(end).replace(/^\w+/, '').length
+  const textBeforeMark = text.slice(0, start).replace(trailingWordPattern, '')
+  const textAfterMark = text.slice(end).replace(leadingWordPattern, '')
+  const markedText = text.slice(textBeforeMark.length, text.length - textAfterMark.length)
+  const hasMatch = end > start
   return (
     <code className={classNames(styles['excerpt'], isSmall && styles['small'])}>
-      {end > start ? (
+      {hasMatch ? (
         <>
-          {text.slice(0, markStart)}
-          <mark>{text.slice(markStart, markEnd)}</mark>
-          {text.slice(markEnd)}
+          {textBeforeMark}
+          <mark>{markedText}</mark>
+          {textAfterMark}
         </>
       ) : (
         text

@@ -1,0 +1,81 @@
+import { useEffect, useRef } from 'react'
+import { Button, IconButton } from '../../ui/Button.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { dismissNotice, isPersistentNotice, useNotice, type Notice } from '../base/state/notices.ts'
+import { getWizardState, subscribe } from '../base/state/store.ts'
+import { messages } from './messages.ts'
+import styles from './TopBar.module.css'
+
+// The toast that reports the result of the user's last action. It floats above the page and does not take the
+// focus. It disappears by itself, unless the notice is persistent.
+
+/** A notice stays this long if nothing is edited. */
+const noticeTimeoutMs = 8000
+
+/** While a notice is hovered or focused, its time is extended in steps of this length. */
+const noticeExtensionMs = 1000
+
+export function NoticeToast(): React.JSX.Element {
+  const notice = useNotice()
+  const toastRef = useRef<HTMLOutputElement>(null)
+  useEffect(() => {
+    if (!notice || isPersistentNotice(notice)) return undefined
+    return scheduleDismissal(notice, toastRef.current)
+  }, [notice])
+  return (
+    <output ref={toastRef} className={styles['said']} data-tone={notice?.tone}>
+      {notice && <NoticeContent notice={notice} />}
+    </output>
+  )
+}
+
+function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Element {
+  const { tone, text, subject = '', action } = notice
+  // The first occurrence of the subject is bold.
+  const [textBeforeSubject = '', ...laterParts] = subject === '' ? [text] : text.split(subject)
+  const textAfterSubject = laterParts.join(subject)
+  return (
+    <>
+      <Icon name={tone === 'info' ? 'check' : tone} size={15} />
+      <p>
+        {textBeforeSubject}
+        {subject && <b>{subject}</b>}
+        {textAfterSubject}
+      </p>
+      {action && (
+        <Button
+          variant="link"
+          onClick={() => {
+            dismissNotice(notice)
+            action.onClick()
+          }}
+        >
+          {action.title}
+        </Button>
+      )}
+      {isPersistentNotice(notice) && (
+        <IconButton icon="close" label={messages.dismiss()} onClick={() => dismissNotice(notice)} />
+      )}
+    </>
+  )
+}
+
+/** Dismisses a notice after a while, or with the next edit. Returns a function that cancels this. */
+function scheduleDismissal(notice: Notice, toast: HTMLElement | null): () => void {
+  const initialConfig = getWizardState().config
+  let timer = setTimeout(dismissUnlessInUse, noticeTimeoutMs)
+  const stopWatchingEdits = subscribe(() => {
+    if (getWizardState().config !== initialConfig) dismissNotice(notice)
+  })
+
+  function dismissUnlessInUse(): void {
+    const isInUse = toast?.matches(':hover, :focus-within')
+    if (isInUse) timer = setTimeout(dismissUnlessInUse, noticeExtensionMs)
+    else dismissNotice(notice)
+  }
+
+  return () => {
+    stopWatchingEdits()
+    clearTimeout(timer)
+  }
+}

@@ -1,0 +1,137 @@
+import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
+import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { messages } from './messages.ts'
+import styles from '../../ui/Cards.module.css'
+import type { Config } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
+
+// The question "Where will it run?" on the first step, with one card for each answer. The platform decides
+// about storage and warnings. Two platforms lead to a second question, about running without a host cluster.
+
+/** The card "This computer" is stored as the platform kind, a tool for local clusters. */
+const thisComputer = 'kind'
+const bareMetal = 'bare-metal'
+const undecidedPlatform = ''
+
+const platformAnswers = [
+  thisComputer,
+  'eks',
+  'gke',
+  'aks',
+  'openshift',
+  bareMetal,
+  'other',
+  undecidedPlatform,
+] as const
+
+/** The answer for the usual deployment mode, in which vCluster runs as pods in a host cluster. */
+const hostClusterAnswer = ''
+
+export function PlatformQuestion({ config }: { readonly config: Config }): React.JSX.Element {
+  const platform = findPlatformAnswer(config)
+  // The user's click is shown at once, even if it still waits to be applied to the config.
+  const checkedPlatform = useQueuedAnswer('platform') ?? platform
+  const canRunWithoutHost = platform === thisComputer || platform === bareMetal
+  return (
+    <>
+      <fieldset className={styles['places']}>
+        <legend>{messages.platformQuestion()}</legend>
+        {platformAnswers.map((answer) => {
+          const { title, examples } = messages.platformAnswers[answer]()
+          return (
+            <label key={answer} className={styles['card']}>
+              <input
+                type="radio"
+                name="start-platform"
+                value={answer}
+                checked={answer === checkedPlatform}
+                onChange={() => dispatchAnswer('platform', answer)}
+              />
+              <b>{title}</b> <small>{examples}</small>
+            </label>
+          )
+        })}
+      </fieldset>
+      {canRunWithoutHost && <DeploymentModeQuestion config={config} platform={platform} />}
+    </>
+  )
+}
+
+function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform {
+  const deploymentMode = resolveDeploymentMode(config)
+  // Docker implies this computer, and Standalone implies bare metal.
+  if (deploymentMode) return platformByDeploymentMode[deploymentMode]
+  const platform = config.cluster.platform ?? undecidedPlatform
+  const hasOwnCard = platformAnswers.some((answer) => answer === platform)
+  // Platforms without a card, such as k3s, run on the user's servers.
+  return hasOwnCard ? platform : bareMetal
+}
+
+interface DeploymentModeQuestionProps {
+  readonly config: Config
+  readonly platform: typeof thisComputer | typeof bareMetal
+}
+
+/**
+ * Asks whether vCluster runs in a host cluster or without one: in Docker on this computer, or Standalone on
+ * bare metal.
+ */
+function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProps): React.JSX.Element {
+  const currentMode = resolveDeploymentMode(config)
+  const hostlessMode = platform === thisComputer ? 'docker' : 'standalone'
+  const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)
+  const minChartMinor = hostlessPreset?.minChartMinor ?? ''
+  const isChartTooOld = !isAtLeast(config.chart, minChartMinor)
+  // The text for running in a host cluster depends on the platform.
+  const hostClusterTexts = messages.deploymentAnswers[platform]()
+  const hostlessTexts = messages.deploymentAnswers[hostlessMode]()
+  return (
+    <fieldset className={styles['cards']}>
+      <legend>{messages.deploymentQuestion()}</legend>
+      <DeploymentModeCard
+        answer={hostClusterAnswer}
+        title={hostClusterTexts.title}
+        note={hostClusterTexts.note}
+        isChosen={currentMode === null}
+      />
+      <DeploymentModeCard
+        key={hostlessMode}
+        answer={hostlessMode}
+        title={hostlessTexts.title}
+        note={isChartTooOld ? messages.needsChartVersion(minChartMinor) : hostlessTexts.note}
+        isChosen={currentMode === hostlessMode}
+        isDisabled={isChartTooOld}
+      />
+    </fieldset>
+  )
+}
+
+interface DeploymentModeCardProps {
+  readonly answer: string
+  readonly title: string
+  readonly note: string
+  readonly isChosen: boolean
+  readonly isDisabled?: boolean
+}
+
+function DeploymentModeCard({
+  answer,
+  title,
+  note,
+  isChosen,
+  isDisabled = false,
+}: DeploymentModeCardProps): React.JSX.Element {
+  return (
+    <label className={styles['card']}>
+      <input
+        type="radio"
+        name="start-way"
+        checked={isChosen}
+        disabled={isDisabled}
+        onChange={() => dispatchAnswer('mode', answer)}
+      />
+      <b>{title}</b> <small>{note}</small>
+    </label>
+  )
+}

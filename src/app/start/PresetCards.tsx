@@ -1,0 +1,129 @@
+import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { classNames } from '../../ui/Button.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { type Preset, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
+import { loadedActionsModule, dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { createDeepEqualSelector, useWizard } from '../base/state/store.ts'
+import styles from '../../ui/Cards.module.css'
+import { messages } from './messages.ts'
+import { PresetDrawing } from './PresetDrawing.tsx'
+import type { Config } from '../../core/config.ts'
+
+// The cards on the first step with the most common presets. A preset, which the page calls a starting point,
+// is a ready-made configuration such as "Highly available". Choosing a card applies it immediately.
+
+interface PresetOptionProps {
+  readonly preset: Preset
+  readonly isChosen: boolean
+  readonly chartMinor: string
+}
+
+interface PresetSelection {
+  /** The ID of the preset that the values match, or else `ownValuesAnswer`. */
+  readonly chosenId: string | null
+  /** The ID of the extra option "Your own values"; null if that option is not offered. */
+  readonly ownValuesAnswer: string | null
+  /** The user has changed the values since choosing the preset. */
+  readonly isEdited: boolean
+}
+
+const selectPresetSelection = createDeepEqualSelector((state): PresetSelection => {
+  // The code that compares values with presets is loaded later. Until then, the last choice counts.
+  if (!state.areRulesLoaded || !loadedActionsModule) {
+    return { chosenId: state.config.start.presetId, ownValuesAnswer: null, isEdited: false }
+  }
+  const answers = loadedActionsModule.readStartAnswers(state)
+  const isEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
+  return { chosenId: answers.chosen, ownValuesAnswer: answers.own, isEdited }
+})
+
+export function PresetCards({ config }: { readonly config: Config }): React.JSX.Element {
+  const { chosenId } = usePresetSelection()
+  const deploymentMode = resolveDeploymentMode(config)
+  // Standalone and Docker, which run without a host cluster, have presets of their own.
+  const presets = deploymentMode
+    ? hostlessPresets.filter((preset) => preset.deploymentMode === deploymentMode)
+    : mainPresets
+  return (
+    <fieldset className={styles['cards']}>
+      <legend>{messages.startingPointQuestion()}</legend>
+      {presets.map((preset) => (
+        <PresetCard
+          key={preset.id}
+          preset={preset}
+          isChosen={preset.id === chosenId}
+          chartMinor={config.chart}
+        />
+      ))}
+    </fieldset>
+  )
+}
+
+/**
+ * Returns which preset is selected. The user's click counts at once, even if it still waits to be applied.
+ */
+export function usePresetSelection(): PresetSelection {
+  const queuedPresetId = useQueuedAnswer('preset')
+  const selection = useWizard(selectPresetSelection)
+  return { ...selection, chosenId: queuedPresetId ?? selection.chosenId }
+}
+
+function PresetCard({ preset, isChosen, chartMinor }: PresetOptionProps): React.JSX.Element {
+  const isEdited = usePresetSelection().isEdited && isChosen
+  const needsHostCluster = !preset.deploymentMode
+  const resourcesLabel = needsHostCluster && <RequiredResourcesLabel resources={preset.requiredResources} />
+  return (
+    <label className={classNames(styles['card'], styles['preset'])}>
+      <PresetRadio preset={preset} isChosen={isChosen} chartMinor={chartMinor} />
+      <PresetDrawing preset={preset} />
+      <span className={styles['tick']}>
+        <Icon name="check" size={12} />
+      </span>
+      <b>{translate(preset.title)}</b>
+      <small>{translate(preset.summary)}</small>
+      {isEdited ? <EditedLabel /> : resourcesLabel}
+    </label>
+  )
+}
+
+export function PresetRadio({ preset, isChosen, chartMinor }: PresetOptionProps): React.JSX.Element {
+  return (
+    <input
+      type="radio"
+      name="starting-point"
+      value={preset.id}
+      checked={isChosen}
+      disabled={isChartTooOldForPreset(preset, chartMinor)}
+      onChange={() => dispatchAnswer('preset', preset.id)}
+    />
+  )
+}
+
+export function isChartTooOldForPreset({ minChartMinor }: Preset, chartMinor: string): boolean {
+  return minChartMinor !== undefined && !isAtLeast(chartMinor, minChartMinor)
+}
+
+/** Shows how many nodes and how much disk space a preset needs from the host cluster. */
+export function RequiredResourcesLabel({
+  resources,
+}: {
+  readonly resources: Preset['requiredResources']
+}): React.JSX.Element {
+  const { diskGi: defaultTotalDiskGi, nodeCount } = resources
+  const hasVolumes = defaultTotalDiskGi > 0
+  // If the user has set a volume size, each node has one volume of that size.
+  const customVolumeGi = useWizard(({ areRulesLoaded, config }) =>
+    areRulesLoaded && hasVolumes ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
+  )
+  const totalDiskGi = customVolumeGi ? customVolumeGi * nodeCount : defaultTotalDiskGi
+  const text = `${messages.nodes(nodeCount)} · ${messages.diskSize(totalDiskGi)}`
+  return <span className={styles['needs']}>{text}</span>
+}
+
+/**
+ * After an edit, the required resources may no longer be true. This label then takes their place and style.
+ */
+export function EditedLabel(): React.JSX.Element {
+  return <span className={styles['needs']}>{messages.edited()}</span>
+}

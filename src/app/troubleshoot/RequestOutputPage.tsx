@@ -1,0 +1,162 @@
+import { useId } from 'react'
+import {
+  type InconclusiveDiagnosis,
+  listSymptomChoices,
+  detectDeploymentMode,
+} from '../../diagnosis/index.ts'
+import { CommandBlock } from '../../ui/Commands.tsx'
+import { Group } from '../../ui/Group.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import styles from './Troubleshoot.module.css'
+import { addDiagnosisOutput, type ExplainedMessage, useDiagnosisState } from './diagnosis-state.ts'
+import { messages } from './messages.ts'
+import {
+  ResultTitle,
+  ClusterConflictNote,
+  BackButton,
+  ExcerptText,
+  NameFields,
+  WhatNotToDo,
+  CollapsedSymptomList,
+} from './result-components.tsx'
+import { PasteField } from './PasteField.tsx'
+import { FaultySetting } from './FaultySetting.tsx'
+import { Symptoms } from './Symptoms.tsx'
+import { buildDiagnosisInput } from './diagnosis-input.ts'
+
+// The Troubleshoot page that asks for the output of one more command, because the cause is not known yet. The
+// user gets here with a pasted text that does not show the cause, or by choosing a symptom.
+
+interface OutputRequest {
+  /** The title of the symptom, if the user chose one. */
+  readonly symptomTitle?: string | undefined
+  /** Says why more output is needed. */
+  readonly explanation?: string
+  /** The command to run; null if the error message itself is needed. */
+  readonly command: string | null
+  readonly thingsNotToDo?: readonly string[]
+}
+
+export function RequestOutputPage(): React.JSX.Element {
+  const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
+  const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
+  const result = recognisedMessage ?? inconclusiveResult
+  const otherClusterNote = result?.otherClusterNote ?? null
+  const otherSymptoms = result?.also ?? []
+  const likelySymptoms = inconclusiveResult?.choices ?? []
+  return (
+    <>
+      <ResultTitle>{symptomTitle ?? messages.noneLeft()}</ResultTitle>
+      {explanation && <p className={styles['lead']}>{explanation}</p>}
+      <div className={styles['quote']}>
+        {recognisedMessage && <ExcerptText {...recognisedMessage.excerpt} />}
+        {inconclusiveResult?.message && <UnknownMessageQuote message={inconclusiveResult.message} />}
+        <BackButton />
+      </div>
+      <ClusterConflictNote text={otherClusterNote} />
+      <NameFields commands={command === null ? [] : [command]} />
+      <OutputForm command={command} />
+      {inconclusiveResult?.setting && (
+        <Panel className={styles['after']}>
+          <FaultySetting
+            setting={inconclusiveResult.setting}
+            isFileForOtherCluster={otherClusterNote !== null}
+          />
+        </Panel>
+      )}
+      <div className={styles['after']}>
+        <WhatNotToDo texts={thingsNotToDo} />
+      </div>
+      <CollapsedSymptomList title={messages.also()} symptoms={otherSymptoms} />
+      <Symptoms title={messages.chooseInstead()} likelySymptoms={likelySymptoms} />
+    </>
+  )
+}
+
+function useOutputRequest(): OutputRequest {
+  const {
+    text,
+    recognisedMessage,
+    inconclusiveResult,
+    choice: chosenSymptomId,
+    enteredNames,
+    causeIndex,
+  } = useDiagnosisState()
+  if (inconclusiveResult) {
+    return { explanation: inconclusiveResult.reason ?? messages.noKnown(), command: inconclusiveResult.next }
+  }
+  if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
+
+  // The user chose a symptom instead of pasting a text.
+  const { release, values } = buildDiagnosisInput(text, { choice: chosenSymptomId, enteredNames })
+  const symptoms = listSymptomChoices(release, detectDeploymentMode(values ?? {}))
+  const symptom = symptoms.find(({ id }) => id === chosenSymptomId)
+  return { symptomTitle: symptom?.title, command: symptom?.command ?? null }
+}
+
+/**
+ * A message has possible causes, which are checked in order. `causeIndex` says how many are already ruled
+ * out.
+ */
+function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): OutputRequest {
+  const { answers: causes, means: meaning, next: rootCauseCommand } = message
+  const currentCause = causes[causeIndex]
+  if (!currentCause) {
+    // All causes are ruled out, so the check of the last one is offered again.
+    const lastCause = causes.at(-1) ?? causes[0]
+    return {
+      explanation: messages.noneLeftHelp(),
+      command: lastCause.check.command,
+      thingsNotToDo: lastCause.never,
+    }
+  }
+  // A message that is only a consequence has a command that looks for the root cause. That one is asked for
+  // first.
+  const shouldSeekRootCause = causeIndex === 0 && rootCauseCommand !== null
+  return {
+    explanation: messages.onlyShows(meaning),
+    command: shouldSeekRootCause ? rootCauseCommand : currentCause.check.command,
+    thingsNotToDo: currentCause.never,
+  }
+}
+
+/**
+ * Shows the command to run, and the field for its output. Without a command, it asks for the error message.
+ */
+function OutputForm({ command }: Pick<OutputRequest, 'command'>): React.JSX.Element {
+  const typedOutput = useDiagnosisState((state) => state.typedOutput)
+  const commandElementId = useId()
+  const hasCommand = command !== null
+  return (
+    <Group title={hasCommand ? messages.runThis() : messages.pasteError()}>
+      {hasCommand && (
+        <div id={commandElementId} className={styles['run']}>
+          <CommandBlock text={command} />
+        </div>
+      )}
+      <PasteField
+        label={hasCommand ? messages.output() : messages.pasteError()}
+        placeholder={hasCommand ? messages.output() : ''}
+        value={typedOutput}
+        describedBy={commandElementId}
+        onDiagnose={addDiagnosisOutput}
+      />
+    </Group>
+  )
+}
+
+/** Quotes an error message that we do not know, with its line number and the program that wrote it. */
+function UnknownMessageQuote({
+  message,
+}: {
+  readonly message: NonNullable<InconclusiveDiagnosis['message']>
+}): React.JSX.Element {
+  const { text, line, from: programName } = message
+  return (
+    <div className={styles['message']}>
+      {/* An empty range highlights nothing. */}
+      <ExcerptText text={text} start={0} end={0} />
+      <small>{programName === null ? messages.line(line) : messages.from(programName, line)}</small>
+    </div>
+  )
+}
