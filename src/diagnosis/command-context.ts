@@ -13,7 +13,12 @@ import { generalizeCommandTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import type { Change } from '../core/text/shell/changes.ts'
 import { wrapRawShellText } from '../core/text/shell/compose.ts'
-import { type EtcdAccess, etcdctl, getDefaultEtcdAccess } from '../core/operate/runbook/stores/etcd-access.ts'
+import {
+  type EtcdAccess,
+  etcdctl,
+  getDefaultEtcdAccess,
+  selectEtcdMember,
+} from '../core/operate/runbook/stores/etcd-access.ts'
 import { keepIfValidWord } from './command-words.ts'
 
 // The symptom tables contain command templates, such as `kubectl logs $POD --namespace=$NS`. This file turns
@@ -141,8 +146,7 @@ function adaptEtcdctlCommand(text: string, etcdContext: EtcdContext): PrintedCom
   )
   const { healthy } = names.etcdPods
   return etcdctl(
-    getDiagnosedEtcdAccess(etcdContext),
-    healthy ? `pod/${healthy}` : null,
+    selectEtcdMember(getDiagnosedEtcdAccess(etcdContext), healthy),
     verb,
     ...parts.map((word) => parseWord(word, (value) => fillNamePlaceholders(value, names))),
   )

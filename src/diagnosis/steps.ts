@@ -69,12 +69,16 @@ function findProcedure(
   // Back up from the member that is known to be healthy: a damaged member may still be ready, and could be
   // picked otherwise.
   if (runbook === 'back-up' && healthy !== null && !isEmbedded)
-    return buildEtcdBackupBlocks(etcd, `pod/${healthy}`)
+    return buildEtcdBackupBlocks({ ...etcd, memberPodRef: `pod/${healthy}` })
   if (etcdMemberProcedure === 'back-up-one') return buildMemberBackupBlocks(etcd)
   if (etcdMemberProcedure === 'replace-one')
-    return addGitOpsPause(buildReplaceMemberBlocks(etcd, names.etcdPods.broken, healthy), installer)
+    return addGitOpsPause(
+      buildReplaceMemberBlocks(etcd, { brokenPod: names.etcdPods.broken, healthyPod: healthy }),
+      installer,
+    )
   // For a rejoin, neither the broken nor a healthy pod is named, so the reader chooses.
-  if (etcdMemberProcedure === 'rejoin' && isEmbedded) return buildReplaceMemberBlocks(etcd, null, null)
+  if (etcdMemberProcedure === 'rejoin' && isEmbedded)
+    return buildReplaceMemberBlocks(etcd, { brokenPod: null, healthyPod: null })
   // The runbook's failure steps are never inlined: only a person can tell whether a machine is really off.
   return runbook === undefined || runbook === 'failures' ? [] : sectionOf(runbook)
 }

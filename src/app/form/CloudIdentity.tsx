@@ -59,10 +59,10 @@ function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
   const method = methods.find(({ title }) => title === chosenTitle) ?? methods[0]
   const steps = (
     <div className={styles['steps']}>
-      {method?.steps(onHost, inside).map(([description, text]) => (
-        <Fragment key={description}>
-          <p>{description}</p>
-          <CommandBlock text={text} />
+      {method?.steps(onHost, inside).map(({ instruction, textToCopy }) => (
+        <Fragment key={instruction}>
+          <p>{instruction}</p>
+          <CommandBlock text={textToCopy} />
         </Fragment>
       ))}
     </div>

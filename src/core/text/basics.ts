@@ -1,24 +1,31 @@
 // Small helpers for file paths, lines and sorted lists.
 
 /** Returns the last part of a path, with `/` or `\` between its parts. */
-export const getBaseName = (path: string): string =>
-  path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
+export const getBaseName = (filePath: string): string =>
+  filePath.slice(Math.max(filePath.lastIndexOf('/'), filePath.lastIndexOf('\\')) + 1)
 
 /** Returns the folder of a path, without a slash at its end. The result is empty if there is none. */
-export const getFolderPath = (path: string): string =>
-  path.slice(0, Math.max(0, path.length - getBaseName(path).length - 1))
+export const getFolderPath = (filePath: string): string =>
+  filePath.slice(0, Math.max(0, filePath.length - getBaseName(filePath).length - 1))
 
 /** Counts the white space at the start of a line. For a blank line, that is its whole length. */
 export const measureIndent = (line: string): number => line.length - line.trimStart().length
 
-/** Counts the items that pass a test by binary search. They must all be at the start of the list. */
-export function countLeading<Item>(sorted: readonly Item[], passes: (item: Item) => boolean): number {
+/**
+ * Counts the matching items at the start of a list, which is also the index of the first item that does not
+ * match. It uses binary search, so no item after that one may match. For `[1, 3, 8]` and
+ * `(item) => item < 5`, the result is 2.
+ */
+export function countLeading<Item>(sortedItems: readonly Item[], isMatch: (item: Item) => boolean): number {
   let low = 0
-  let high = sorted.length
+  let high = sortedItems.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (passes(sorted[middle] as Item)) low = middle + 1
-    else high = middle
+    if (isMatch(sortedItems[middle] as Item)) {
+      low = middle + 1
+    } else {
+      high = middle
+    }
   }
   return low
 }

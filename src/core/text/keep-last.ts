@@ -1,27 +1,34 @@
+interface CachedCall<Args, Result> {
+  readonly args: Args
+  readonly result: Result
+}
+
 /**
- * Wraps a pure function so that it reuses the result for the same arguments as last time. This helps because
- * a text is often edited, searched and checked in turn.
- * @param cacheSize how many different calls are remembered
+ * Wraps a pure function so that it reuses the results of its last `cacheSize` different calls; by default,
+ * only the last one. This helps because a text is often edited, searched and checked in turn.
  */
 export function memoizeRecent<Args extends readonly unknown[], Result>(
   compute: (...args: Args) => Result,
   cacheSize = 1,
 ): (...args: Args) => Result {
-  let calls: readonly { readonly args: Args; readonly result: Result }[] = []
+  let callsNewestFirst: readonly CachedCall<Args, Result>[] = []
   return (...args) => {
-    const call = calls.find((earlier) => isSameArgument(earlier.args, args)) ?? {
-      args,
-      result: compute(...args),
+    const cachedCall = callsNewestFirst.find((earlierCall) => isIdenticalOrEqualList(earlierCall.args, args))
+    const call = cachedCall ?? { args, result: compute(...args) }
+    if (call !== callsNewestFirst[0]) {
+      // The call moves to the front, and the oldest one drops out of a full cache.
+      const otherCalls = callsNewestFirst.filter((otherCall) => otherCall !== call)
+      callsNewestFirst = [call, ...otherCalls].slice(0, cacheSize)
     }
-    if (call !== calls[0]) calls = [call, ...calls.filter((other) => other !== call)].slice(0, cacheSize)
     return call.result
   }
 }
 
 /** Compares lists by their items, and everything else by identity. */
-const isSameArgument = (a: unknown, b: unknown): boolean =>
-  a === b ||
-  (Array.isArray(a) &&
-    Array.isArray(b) &&
-    a.length === b.length &&
-    a.every((item, index) => isSameArgument(item, b[index])))
+function isIdenticalOrEqualList(left: unknown, right: unknown): boolean {
+  if (left === right) return true
+  if (!Array.isArray(left) || !Array.isArray(right)) return false
+  return (
+    left.length === right.length && left.every((item, index) => isIdenticalOrEqualList(item, right[index]))
+  )
+}

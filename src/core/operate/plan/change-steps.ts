@@ -74,7 +74,10 @@ export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): rea
 /** Standalone and the Docker driver have no manual steps. */
 function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const change = { oldRelease: upgrade.from, newRelease: upgrade.to }
-  const files = { file: upgrade.file, laterFiles: listSecretValuesFiles(input, upgrade) }
+  const files: Pick<AppliedChange, 'file' | 'laterFiles'> = {
+    file: upgrade.file,
+    laterFiles: listSecretValuesFiles(input, upgrade),
+  }
   const buildCommands: UpgradeCommandBuilder = (variables) =>
     buildHostlessApplyBlocks(input, change, { ...files, ...variables })
   const mainStep = {

@@ -4,7 +4,7 @@ import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-o
 import type { JsonObject } from '../../text/json.ts'
 import { requiredShellVariable, type ShellWord } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
-import { buildVersionCheckBlocks } from '../runbook/deployed-version.ts'
+import { buildVersionCheckBlocks, type ExpectedVersions } from '../runbook/deployed-version.ts'
 import { buildInstallerApplyBlocks, buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
@@ -129,7 +129,7 @@ export function buildPreviousVersionCheck(
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
     : t`You should see the previous version, and no error. Otherwise, stop.`
-  const expectedVersions = {
+  const expectedVersions: ExpectedVersions = {
     after: hostInstallation,
     installer: getInstallerForCommands(input),
     version: findVersionVariable(upgrades),

@@ -11,13 +11,13 @@ import { buildShellCommand, type PrintedCommand } from '../../text/shell/command
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
-import {
-  type HostlessCluster,
-  buildHostlessSnapshotRestore,
-  buildHostlessSnapshotBlocks,
-  warnOfInferredUpgrade,
-} from '../runbook/without-host.ts'
+import { warnOfInferredUpgrade } from '../runbook/without-host.ts'
 import { type RunbookBlock, convertToolStepsToBlocks, runbookBlock } from '../runbook/write.ts'
+import type { HostlessCluster } from '../runbook/without-host-snapshots.ts'
+import {
+  buildHostlessSnapshotBlocks,
+  buildHostlessSnapshotRestore,
+} from '../runbook/without-host-snapshots.ts'
 
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.

@@ -9,47 +9,41 @@ import type { AlertName } from '../../chart/generators/alert-definitions.ts'
 // The runbook's sections on Prometheus alerts. They tell the person on call what each alert means, and what
 // to do.
 
-const inspectPods = (facts: RunbookContext, { selector, containerName }: NamedWorkload): RunbookBlock =>
-  runbookBlock.command(
-    [
-      kubectl(facts, 'describe', 'pods', ['--selector', selector]),
-      kubectl(facts, 'logs', ['--selector', selector], ['--container', containerName], ['--tail', '100']),
-    ],
-    t`Give the output to vcluster-wizard diagnose. If a node is down, see "${t`When something fails`}".`,
-  )
-
-const responsesByAlert: Readonly<Record<AlertName, (facts: RunbookContext) => readonly RunbookBlock[]>> = {
-  VClusterMetricsMissing: (facts) => [
+/** For each alert, builds the blocks that say what it means and how to respond. */
+const responseBuildersByAlert: Readonly<
+  Record<AlertName, (context: RunbookContext) => readonly RunbookBlock[]>
+> = {
+  VClusterMetricsMissing: (context) => [
     runbookBlock.text(t`Prometheus has no metrics about the control plane, so the other alerts cannot fire.`),
     runbookBlock.command(
-      kubectl(facts, 'get', facts.controlPlane.kindAndName),
+      kubectl(context, 'get', context.controlPlane.kindAndName),
       t`If it exists, check that kube-state-metrics runs and watches this namespace.`,
     ),
   ],
-  VClusterControlPlaneDown: (facts) => [
+  VClusterControlPlaneDown: (context) => [
     runbookBlock.text(t`The API is unavailable, but workloads keep running. Check the backing store first.`),
-    inspectPods(facts, facts.controlPlane),
+    buildInspectPodsBlock(context, context.controlPlane),
   ],
-  VClusterDNSDown: (facts) => [
+  VClusterDNSDown: (context) => [
     runbookBlock.text(
       t`Workloads cannot resolve names. Only a running control plane can replace CoreDNS pods.`,
     ),
     runbookBlock.command(
-      kubectl(facts, 'get', 'pods,resourcequotas'),
+      kubectl(context, 'get', 'pods,resourcequotas'),
       t`Read the events of the pods whose names start with coredns. If there are none, the quota may be used up.`,
     ),
   ],
-  VClusterEtcdQuorumAtRisk: (facts) => [
+  VClusterEtcdQuorumAtRisk: (context) => [
     runbookBlock.text(
       t`One more failure stops the API. Back up now, and drain no nodes until all members are ready.`,
     ),
-    inspectPods(facts, facts.deployedEtcd ?? facts.controlPlane),
+    buildInspectPodsBlock(context, context.deployedEtcd ?? context.controlPlane),
   ],
-  VClusterEtcdQuorumLost: (facts) => [
+  VClusterEtcdQuorumLost: (context) => [
     runbookBlock.text(
       t`etcd recovers once a majority of its members is back, so do not delete their volumes. Restore a backup only if their data is lost.`,
     ),
-    inspectPods(facts, facts.deployedEtcd ?? facts.controlPlane),
+    buildInspectPodsBlock(context, context.deployedEtcd ?? context.controlPlane),
   ],
   VClusterVolumeFillingUp: () => [
     runbookBlock.text(
@@ -71,59 +65,89 @@ const responsesByAlert: Readonly<Record<AlertName, (facts: RunbookContext) => re
       t`etcd will reject writes at its size limit. Back up, delete unused objects, and defragment one member at a time. If the volume has room, you can also raise --quota-backend-bytes.`,
     ),
   ],
-  VClusterBackupOverdue: (facts) => [
+  VClusterBackupOverdue: (context) => [
     runbookBlock.text(t`Scheduled backups fail or do not start. Back up manually now: see "${t`Back up`}".`),
     runbookBlock.command(
-      kubectl(facts, 'describe', `cronjob/${getBackupCronJobName(facts.config.release.name)}`),
+      kubectl(context, 'describe', `cronjob/${getBackupCronJobName(context.config.release.name)}`),
       t`Suspend must be False. After a long pause, the alert lasts until the next backup succeeds.`,
     ),
   ],
 }
 
-/**
- * Returns an overview of the alerts, and a section for each rendered one. Its title is the name of the alert
- * in every language.
- */
-export function buildAlertSections(facts: RunbookContext): readonly RunbookSection[] {
-  const settings = findAlertSettings(facts.view.effective)
-  if (!settings) return []
-  const renderedAlerts = new Set(
-    facts.rendered
-      .ofKind('PrometheusRule')
-      .flatMap((object) => read.objectList(object, ['spec', 'groups']))
-      .flatMap((group) => read.objectList(group, ['rules']))
-      .map((rule) => rule['alert']),
-  )
-  const missingAlerts = Object.keys(responsesByAlert).filter((name) => !renderedAlerts.has(name))
-  const period = getBackupPeriodSeconds(facts.view.effective)
+/** Returns an overview of the alerts, followed by one section for each alert that the values define. */
+export function buildAlertSections(context: RunbookContext): readonly RunbookSection[] {
+  const alertSettings = findAlertSettings(context.view.effective)
+  if (!alertSettings) return []
+
+  const renderedAlerts = listRenderedAlerts(context)
+  const overviewBlocks = [
+    ...describeAlertCoverage(renderedAlerts),
+    ...buildBackupPeriodWarning(context, alertSettings.backupPeriod),
+  ]
+  const sections: RunbookSection[] = [{ id: 'alerts', title: t`Alerts`, blocks: overviewBlocks }]
+  for (const [alertName, buildResponse] of Object.entries(responseBuildersByAlert)) {
+    if (!renderedAlerts.has(alertName)) continue
+    // The name of an alert is not translated.
+    sections.push({ id: alertName.toLowerCase(), title: alertName, blocks: buildResponse(context) })
+  }
+  return sections
+}
+
+/** Returns the names of the alerts in all rendered PrometheusRules. */
+function listRenderedAlerts({ rendered }: RunbookContext): ReadonlySet<unknown> {
+  const rules = rendered
+    .ofKind('PrometheusRule')
+    .flatMap((object) => read.objectList(object, ['spec', 'groups']))
+    .flatMap((group) => read.objectList(group, ['rules']))
+  return new Set(rules.map((rule) => rule['alert']))
+}
+
+/** Says when the alerts cannot fire, and which of them are missing. */
+function describeAlertCoverage(renderedAlerts: ReadonlySet<unknown>): readonly RunbookBlock[] {
   const blocks = [
     runbookBlock.text(
       t`Check that the Rules page of Prometheus lists the alerts below. None fires while the virtual cluster is paused, or after its namespace is deleted.`,
     ),
-    ...(missingAlerts.length > 0
-      ? [runbookBlock.text(t`Not available with these settings: ${missingAlerts.join(', ')}.`)]
-      : []),
-    // The first of these alerts shows that there is an etcd to watch, and the second that its size is
-    // watched.
-    ...(renderedAlerts.has('VClusterEtcdQuorumLost') && !renderedAlerts.has('VClusterEtcdSizeUnknown')
-      ? [
-          runbookBlock.warning(
-            t`These alerts may miss a full etcd. Delete the PrometheusRule in the editor, then switch the alerts on again.`,
-          ),
-        ]
-      : []),
-    ...(period === settings.backupPeriod
-      ? []
-      : [
-          runbookBlock.warning(
-            t`The alerts do not match the backup schedule. Set $backupPeriod to ${period}.`,
-          ),
-        ]),
   ]
+  const missingAlerts = Object.keys(responseBuildersByAlert).filter((name) => !renderedAlerts.has(name))
+  if (missingAlerts.length > 0) {
+    blocks.push(runbookBlock.text(t`Not available with these settings: ${missingAlerts.join(', ')}.`))
+  }
+  const isEtcdWatched = renderedAlerts.has('VClusterEtcdQuorumLost')
+  const isEtcdSizeWatched = renderedAlerts.has('VClusterEtcdSizeUnknown')
+  if (isEtcdWatched && !isEtcdSizeWatched) {
+    blocks.push(
+      runbookBlock.warning(
+        t`These alerts may miss a full etcd. Delete the PrometheusRule in the editor, then switch the alerts on again.`,
+      ),
+    )
+  }
+  return blocks
+}
+
+/** Returns a warning if the alerts expect another time between two backups than the backup job has. */
+function buildBackupPeriodWarning(
+  { view }: RunbookContext,
+  alertPeriodSeconds: number,
+): readonly RunbookBlock[] {
+  const jobPeriodSeconds = getBackupPeriodSeconds(view.effective)
+  if (jobPeriodSeconds === alertPeriodSeconds) return []
   return [
-    { id: 'alerts', title: t`Alerts`, blocks },
-    ...Object.entries(responsesByAlert)
-      .filter(([name]) => renderedAlerts.has(name))
-      .map(([name, respond]) => ({ id: name.toLowerCase(), title: name, blocks: respond(facts) })),
+    runbookBlock.warning(
+      t`The alerts do not match the backup schedule. Set $backupPeriod to ${jobPeriodSeconds}.`,
+    ),
   ]
+}
+
+function buildInspectPodsBlock(
+  context: RunbookContext,
+  { selector, containerName }: NamedWorkload,
+): RunbookBlock {
+  return runbookBlock.command(
+    [
+      kubectl(context, 'describe', 'pods', ['--selector', selector]),
+      kubectl(context, 'logs', ['--selector', selector], ['--container', containerName], ['--tail', '100']),
+    ],
+    t`Give the output to vcluster-wizard diagnose. If a node is down, see "${t`When something fails`}".`,
+  )
 }

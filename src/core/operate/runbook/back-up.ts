@@ -5,6 +5,7 @@ import {
   getInstallerOfDownload,
   findHelmRecordNamespace,
 } from '../../exchange/installers/tools.ts'
+import type { PrintedCommand } from '../../text/shell/command.ts'
 import { buildFailFastSubshell } from '../../text/shell/compose.ts'
 import { requireHostContext } from './host-guard.ts'
 import { addGitOpsPause } from './installers.ts'
@@ -13,135 +14,52 @@ import { buildScheduledBackupChecks, buildScheduledBackupDownload } from './stor
 import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures } from './stores/etcd.ts'
 import { type BackupProcedures, buildSaveValuesCommands } from './stores/procedure.ts'
-import { moveDatabaseAside, snapshotProcedures } from './stores/snapshots.ts'
+import { moveDatabaseAside } from './stores/damaged-database.ts'
+import { snapshotProcedures } from './stores/snapshots.ts'
 import { volumeProcedures } from './stores/volumes.ts'
 import { buildRetainedVolumeBlocks } from './stores/workload-volumes.ts'
 import {
   listProgramCalls,
   buildReleaseHelmCommand,
   type RunbookBlock,
-  type SectionWriter,
+  type RunbookSection,
   runbookBlock,
 } from './write.ts'
 
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
 // the folder `stores` has the procedures.
 
-/**
- * `vcluster snapshot` reads Helm's record in the namespace of the release, and stops without it. Sources:
- * loft-sh/vcluster pkg/cli/snapshot_helm.go@v0.24.0,v0.37.0-rc.1, and issue 3061.
- */
-const hasHelmRecordInNamespace = ({ config }: RunbookContext): boolean =>
-  findHelmRecordNamespace(getInstallerOfDownload(config), config.release) === config.release.namespace
-
-const getBackupMethod = ({ topology, view, minor }: RunbookContext): BackupMethod =>
-  chooseBackupMethod(topology.store, view.effective, minor)
-
-/**
- * Chooses the backup and restore procedures for the backing store. Plans, the runbook and repairs all use
- * this choice.
- */
-function chooseProcedures(facts: RunbookContext): BackupProcedures {
-  const method = getBackupMethod(facts)
-  if (method === 'snapshot' && hasHelmRecordInNamespace(facts)) return snapshotProcedures
-  if (method === 'snapshot' || method === 'volume') return volumeProcedures
-  return facts.topology.store === 'external-database' ? databaseProcedures : etcdProcedures
+export function writeBackupSection(context: RunbookContext): RunbookSection {
+  const blocks = [...buildScheduledBackupChecks(context), ...buildDataBackupBlocks(context)]
+  return { id: 'back-up', title: t`Back up`, blocks }
 }
 
-/** Warns if `vcluster snapshot`, which the reader would expect, cannot be used here. */
-function explainMissingSnapshot(facts: RunbookContext): readonly RunbookBlock[] {
-  if (getBackupMethod(facts) === 'etcdctl')
-    return [runbookBlock.warning(t`vcluster snapshot does not support deployed etcd.`)]
-  return getBackupMethod(facts) === 'snapshot' && !hasHelmRecordInNamespace(facts)
-    ? [
-        runbookBlock.warning(
-          t`vcluster snapshot cannot work here: it needs a Helm release in the namespace of the virtual cluster.`,
-        ),
-      ]
-    : []
-}
-
-/** Pauses a GitOps tool around the blocks, unless the caller has paused it already. */
-const addPauseIfNeeded = (
-  { config, isGitOpsPaused }: RunbookContext,
-  blocks: readonly RunbookBlock[],
-): readonly RunbookBlock[] =>
-  isGitOpsPaused ? blocks : addGitOpsPause(blocks, getInstallerOfDownload(config))
-
-/**
- * Checks whether the backup also saves the Helm values. Tools that take no values file, such as Flux, have
- * them in the user's own files.
- */
-const savesValues = ({ config }: RunbookContext): boolean =>
-  getInstallerOperations(getInstallerOfDownload(config)).takesValuesFile
-
-/** Returns the instructions to back up the data, and the values if only Helm has them. */
-export function buildDataBackupBlocks(facts: RunbookContext): readonly RunbookBlock[] {
-  const saveValuesCommands = savesValues(facts)
-    ? buildSaveValuesCommands(facts, buildReleaseHelmCommand(facts, 'get values', ['--output', 'yaml']))
-    : []
-  const dataBlocks = chooseProcedures(facts).backUp(facts, saveValuesCommands)
-  const hasCommands = listProgramCalls(dataBlocks).length > 0
-  return [
-    ...explainMissingSnapshot(facts),
-    ...addPauseIfNeeded(facts, dataBlocks),
-    ...(hasCommands || saveValuesCommands.length === 0
-      ? []
-      : // A store without backup commands has not run `saveValuesCommands`, so they get a block of their own.
-        [runbookBlock.titledCommand(t`Save the Helm values`, buildFailFastSubshell(...saveValuesCommands))]),
-    ...(facts.dataVolume?.kind === 'emptyDir'
-      ? [
-          runbookBlock.warning(
-            t`The data is in an emptyDir: it is lost with the pod, and a backup cannot be restored. Use a persistent volume before you store anything important.`,
-          ),
-        ]
-      : []),
-    runbookBlock.text(t`Volumes of workloads are not part of this backup.`),
-    ...(facts.distro === 'k8s'
-      ? [
-          runbookBlock.text(
-            t`Also keep a private copy of the Secret ${getSecretAndLeaseNames(facts).certificatesSecret}. If it is lost with the namespace, existing kubeconfigs and tokens stop working.`,
-          ),
-        ]
-      : []),
-  ]
-}
-
-/** Returns the instructions to restore a backup; empty if there is no persistent storage. */
-export function buildDataRestoreBlocks(facts: RunbookContext): readonly RunbookBlock[] {
-  const storeBlocks = facts.dataVolume?.kind === 'emptyDir' ? [] : chooseProcedures(facts).restore(facts)
-  if (storeBlocks.length === 0) return []
-  const blocks = addPauseIfNeeded(facts, requireHostContext(facts, storeBlocks))
-  if (isEffectiveSettingTrue(facts, ['privateNodes', 'enabled']))
-    return [
-      ...blocks,
-      runbookBlock.text(
-        t`Private nodes are part of the data. Delete those that no longer exist with kubectl delete node. To rejoin those that were added later, end the join command with: sh -s -- --force-join`,
+/** Returns null if there is no persistent storage. */
+export function writeRestoreSection(context: RunbookContext): RunbookSection | null {
+  const restoreBlocks = buildDataRestoreBlocks(context)
+  if (restoreBlocks.length === 0) return null
+  return {
+    id: 'restore',
+    title: t`Restore`,
+    blocks: [
+      runbookBlock.warning(
+        t`A restore replaces all data of the virtual cluster. Back up the current state first if you can: each backup gets a new name.`,
       ),
-    ]
-  return [
-    runbookBlock.warning(
-      t`Volume claims of workloads that are not in the backup will be deleted. To keep their data, the restore first sets their volumes to Retain, which needs permission to read and patch PersistentVolumes.`,
-    ),
-    ...blocks,
-    ...buildRetainedVolumeBlocks(facts),
-  ]
+      ...buildScheduledBackupDownload(context),
+      ...restoreBlocks,
+      runbookBlock.text(t`Afterwards, check that all your objects are there.`),
+    ],
+  }
 }
-
-export const writeBackupSection: SectionWriter = (facts) => ({
-  id: 'back-up',
-  title: t`Back up`,
-  blocks: [...buildScheduledBackupChecks(facts), ...buildDataBackupBlocks(facts)],
-})
 
 /**
  * Explains how to restore over a damaged database: `vcluster restore` reads the latest revision from the old
  * database, and fails if it cannot. Measured with 0.35.3 and 0.36.1.
  */
-export const writeDamagedDatabaseSection: SectionWriter = (facts) => {
-  if (chooseProcedures(facts) !== snapshotProcedures) return null
-  const moveAside = moveDatabaseAside(facts)
-  if (!moveAside) return null
+export function writeDamagedDatabaseSection(context: RunbookContext): RunbookSection | null {
+  if (chooseProcedures(context) !== snapshotProcedures) return null
+  const moveDatabaseScript = moveDatabaseAside(context)
+  if (!moveDatabaseScript) return null
   return {
     id: 'damaged-database',
     title: t`If a damaged database blocks the restore`,
@@ -150,25 +68,129 @@ export const writeDamagedDatabaseSection: SectionWriter = (facts) => {
         t`Only if the restore has failed with "failed to get latest revision from database", move the database into another folder of its volume:`,
       ),
       runbookBlock.command(
-        moveAside,
+        moveDatabaseScript,
         t`Then repeat the restore. Do not start the control plane before: with an empty store, it deletes all workloads.`,
       ),
     ],
   }
 }
 
-/** Returns null if there is no persistent storage. */
-export const writeRestoreSection: SectionWriter = (facts) => {
-  const blocks = buildDataRestoreBlocks(facts)
-  const warning = runbookBlock.warning(
-    t`A restore replaces all data of the virtual cluster. Back up the current state first if you can: each backup gets a new name.`,
-  )
-  const verify = runbookBlock.text(t`Afterwards, check that all your objects are there.`)
-  return blocks.length === 0
-    ? null
-    : {
-        id: 'restore',
-        title: t`Restore`,
-        blocks: [warning, ...buildScheduledBackupDownload(facts), ...blocks, verify],
-      }
+/** Returns the instructions to back up the data, and the values if only Helm has them. */
+export function buildDataBackupBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const saveValuesCommands = buildValuesBackupCommands(context)
+  const storeBlocks = chooseProcedures(context).backUp(context, saveValuesCommands)
+  const blocks = [...explainMissingSnapshot(context), ...addPauseIfNeeded(context, storeBlocks)]
+
+  // The store's backup script also saves the values. Without such a script, they need a block of their own.
+  const hasBackupScript = listProgramCalls(storeBlocks).length > 0
+  if (!hasBackupScript && saveValuesCommands.length > 0) {
+    blocks.push(
+      runbookBlock.titledCommand(t`Save the Helm values`, buildFailFastSubshell(...saveValuesCommands)),
+    )
+  }
+  return [...blocks, ...explainBackupLimits(context)]
+}
+
+/** Returns the instructions to restore a backup; empty if there is no persistent storage. */
+export function buildDataRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  if (context.dataVolume?.kind === 'emptyDir') return []
+  const storeBlocks = chooseProcedures(context).restore(context)
+  if (storeBlocks.length === 0) return []
+
+  const guardedBlocks = requireHostContext(context, storeBlocks)
+  const restoreBlocks = addPauseIfNeeded(context, guardedBlocks)
+  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) {
+    return [
+      ...restoreBlocks,
+      runbookBlock.text(
+        t`Private nodes are part of the data. Delete those that no longer exist with kubectl delete node. To rejoin those that were added later, end the join command with: sh -s -- --force-join`,
+      ),
+    ]
+  }
+  return [
+    runbookBlock.warning(
+      t`Volume claims of workloads that are not in the backup will be deleted. To keep their data, the restore first sets their volumes to Retain, which needs permission to read and patch PersistentVolumes.`,
+    ),
+    ...restoreBlocks,
+    ...buildRetainedVolumeBlocks(context),
+  ]
+}
+
+/**
+ * Chooses the backup and restore procedures for the backing store. Plans, the runbook and repairs all use
+ * this choice.
+ */
+function chooseProcedures(context: RunbookContext): BackupProcedures {
+  const method = getBackupMethod(context)
+  if (method === 'snapshot') return canRunVclusterSnapshot(context) ? snapshotProcedures : volumeProcedures
+  if (method === 'volume') return volumeProcedures
+  return context.topology.store === 'external-database' ? databaseProcedures : etcdProcedures
+}
+
+function getBackupMethod({ topology, view, minor }: RunbookContext): BackupMethod {
+  return chooseBackupMethod(topology.store, view.effective, minor)
+}
+
+/**
+ * `vcluster snapshot` reads Helm's record in the namespace of the release, and stops without it. Sources:
+ * loft-sh/vcluster pkg/cli/snapshot_helm.go@v0.24.0,v0.37.0-rc.1, and issue 3061.
+ */
+function canRunVclusterSnapshot({ config }: RunbookContext): boolean {
+  const installer = getInstallerOfDownload(config)
+  return findHelmRecordNamespace(installer, config.release) === config.release.namespace
+}
+
+/** Returns a warning if `vcluster snapshot`, which the user would expect, cannot be used here. */
+function explainMissingSnapshot(context: RunbookContext): readonly RunbookBlock[] {
+  const method = getBackupMethod(context)
+  if (method === 'etcdctl')
+    return [runbookBlock.warning(t`vcluster snapshot does not support deployed etcd.`)]
+  if (method !== 'snapshot' || canRunVclusterSnapshot(context)) return []
+  return [
+    runbookBlock.warning(
+      t`vcluster snapshot cannot work here: it needs a Helm release in the namespace of the virtual cluster.`,
+    ),
+  ]
+}
+
+/** Says what the backup does not protect. */
+function explainBackupLimits(context: RunbookContext): readonly RunbookBlock[] {
+  const blocks: RunbookBlock[] = []
+  if (context.dataVolume?.kind === 'emptyDir') {
+    blocks.push(
+      runbookBlock.warning(
+        t`The data is in an emptyDir: it is lost with the pod, and a backup cannot be restored. Use a persistent volume before you store anything important.`,
+      ),
+    )
+  }
+  blocks.push(runbookBlock.text(t`Volumes of workloads are not part of this backup.`))
+  if (context.distro === 'k8s') {
+    const { certificatesSecret } = getSecretAndLeaseNames(context)
+    blocks.push(
+      runbookBlock.text(
+        t`Also keep a private copy of the Secret ${certificatesSecret}. If it is lost with the namespace, existing kubeconfigs and tokens stop working.`,
+      ),
+    )
+  }
+  return blocks
+}
+
+/**
+ * Returns the commands that save the Helm values. There are none for installers that take no values file,
+ * such as Flux, because the values are in the user's own files then.
+ */
+function buildValuesBackupCommands(context: RunbookContext): readonly PrintedCommand[] {
+  const installer = getInstallerOfDownload(context.config)
+  if (!getInstallerOperations(installer).takesValuesFile) return []
+  const printValuesCommand = buildReleaseHelmCommand(context, 'get values', ['--output', 'yaml'])
+  return buildSaveValuesCommands(context, printValuesCommand)
+}
+
+/** Adds steps that pause and resume a GitOps tool, unless the caller has paused it already. */
+function addPauseIfNeeded(
+  { config, isGitOpsPaused }: RunbookContext,
+  blocks: readonly RunbookBlock[],
+): readonly RunbookBlock[] {
+  if (isGitOpsPaused) return blocks
+  return addGitOpsPause(blocks, getInstallerOfDownload(config))
 }

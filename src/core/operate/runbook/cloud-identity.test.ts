@@ -34,5 +34,5 @@ test.each<[string, JsonObject, string | null]>([
 
 test.each(identityMethods)('$title trusts the name on the host', ({ steps }) => {
   const texts = steps({ namespace: 'outer', name: 'translated' }, { namespace: 'web', name: 'app' })
-  expect(texts.flat().join('\n')).toMatch(/outer[^]{1,30}translated/)
+  expect(texts.map(({ textToCopy }) => textToCopy).join('\n')).toMatch(/outer[^]{1,30}translated/)
 })

@@ -17,27 +17,8 @@ export interface ServiceAccount {
   readonly name: string
 }
 
-/** Returns the host namespace of a synced namespace. Exact mappings win over patterns such as `team-*`. */
-function findMappedNamespace(
-  mappings: JsonObject,
-  namespace: string,
-  clusterName: string,
-): string | undefined {
-  const fillInName = (text: string): string => text.replaceAll('${name}', clusterName)
-  const pairs = Object.entries(mappings).flatMap(([from, to]) =>
-    typeof to === 'string' ? [{ from: fillInName(from), to: fillInName(to) }] : [],
-  )
-  const exactPair = pairs.find(({ from }) => from === namespace)
-  if (exactPair) return exactPair.to
-  // With the mapping `team-*: host-*`, the namespace `team-a` becomes `host-a`.
-  for (const { from, to } of pairs) {
-    const [prefix = '', suffix] = from.split('*')
-    const afterPrefix = namespace.slice(prefix.length)
-    if (suffix !== undefined && namespace.startsWith(prefix) && afterPrefix.endsWith(suffix))
-      return to.replace('*', afterPrefix.slice(0, afterPrefix.length - suffix.length))
-  }
-  return undefined
-}
+/** Matches `web/uploader`, or only `uploader`. */
+const serviceAccountPattern = /^(?:(?<namespace>[^/]*)\/)?(?<name>[^/]*)$/
 
 /**
  * Returns the name and namespace of a service account's copy in the host cluster; null if its namespace is
@@ -50,14 +31,16 @@ export function findHostServiceAccount(
   release: Pick<Release, 'name' | 'namespace'>,
 ): ServiceAccount | null {
   if (read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) {
-    const hashes = [namespace, `${release.namespace}x${release.name}`].map((text) => sha256(text).slice(0, 8))
-    return { namespace: ['vcluster', ...hashes].join('-'), name }
+    const namespaceHash = getShortHash(namespace)
+    const releaseHash = getShortHash(`${release.namespace}x${release.name}`)
+    return { namespace: `vcluster-${namespaceHash}-${releaseHash}`, name }
   }
   if (read.isTrue(values, splitDottedPath('sync.toHost.namespaces.enabled'))) {
     const mappings = read.object(values, splitDottedPath('sync.toHost.namespaces.mappings.byName'))
     const hostNamespace = findMappedNamespace(mappings, namespace, release.name)
-    if (hostNamespace !== undefined)
+    if (hostNamespace !== undefined) {
       return parseDnsLabel(hostNamespace).ok ? { namespace: hostNamespace, name } : null
+    }
     if (read.isTrue(values, splitDottedPath('sync.toHost.namespaces.mappingsOnly'))) return null
   }
   // By default, all copies are in one namespace, and are called NAME-x-NAMESPACE-x-RELEASE.
@@ -68,44 +51,64 @@ export function findHostServiceAccount(
   }
 }
 
+function getShortHash(text: string): string {
+  return sha256(text).slice(0, 8)
+}
+
+/** Returns the host namespace of a synced namespace. Exact mappings win over patterns such as `team-*`. */
+function findMappedNamespace(
+  mappings: JsonObject,
+  namespace: string,
+  releaseName: string,
+): string | undefined {
+  // In a mapping, vCluster replaces the literal text `${name}` with the name of the virtual cluster.
+  const insertReleaseName = (text: string): string => text.replaceAll('${name}', releaseName)
+  const patterns: { virtual: string; host: string }[] = []
+  for (const [virtual, host] of Object.entries(mappings)) {
+    if (typeof host !== 'string') continue
+    patterns.push({ virtual: insertReleaseName(virtual), host: insertReleaseName(host) })
+  }
+
+  const exactMapping = patterns.find(({ virtual }) => virtual === namespace)
+  if (exactMapping) return exactMapping.host
+  // With the mapping `team-*: host-*`, the namespace `team-a` becomes `host-a`.
+  for (const { virtual, host } of patterns) {
+    const wildcardText = matchWildcard(virtual, namespace)
+    if (wildcardText !== null) return host.replace('*', wildcardText)
+  }
+  return undefined
+}
+
+/**
+ * Returns the text that `*` stands for: `a` for the pattern `team-*` and the name `team-a`. Returns null if
+ * the pattern has no `*`, or does not match.
+ */
+function matchWildcard(pattern: string, name: string): string | null {
+  const [prefix = '', suffix] = pattern.split('*')
+  if (suffix === undefined || !name.startsWith(prefix)) return null
+  const remainder = name.slice(prefix.length)
+  if (!remainder.endsWith(suffix)) return null
+  return remainder.slice(0, remainder.length - suffix.length)
+}
+
 /** Reads `NAMESPACE/NAME`, or a name in the namespace `default`; null if it is not valid. */
 export function parseServiceAccount(text: string): ServiceAccount | null {
-  const [, namespace = 'default', name = ''] = /^(?:([^/]*)\/)?([^/]*)$/.exec(text.trim()) ?? []
+  const { namespace = 'default', name = '' } = serviceAccountPattern.exec(text.trim())?.groups ?? {}
   return parseDnsLabel(namespace).ok && parseDnsSubdomain(name).ok ? { namespace, name } : null
+}
+
+interface IdentityStep {
+  readonly instruction: string
+  /** A command, a policy or a label. */
+  readonly textToCopy: string
 }
 
 /** One way in which a cloud trusts a service account. */
 export interface IdentityMethod {
   readonly title: string
   readonly platform: Platform
-  /** Returns the instructions, each with a text to copy. */
-  readonly steps: (
-    hostAccount: ServiceAccount,
-    virtualAccount: ServiceAccount,
-  ) => readonly (readonly [instruction: string, text: string])[]
+  readonly steps: (hostAccount: ServiceAccount, virtualAccount: ServiceAccount) => readonly IdentityStep[]
 }
-
-const formatSubject = ({ namespace, name }: ServiceAccount): string =>
-  `system:serviceaccount:${namespace}:${name}`
-
-const formatTrustPolicy = (statement: JsonObject): string =>
-  JSON.stringify({ Version: '2012-10-17', Statement: [{ Effect: 'Allow', ...statement }] }, null, 2)
-
-const buildAnnotateStep = (
-  { namespace, name }: ServiceAccount,
-  annotation: string,
-): readonly [string, string] => [
-  t`Then, in the virtual cluster:`,
-  formatCommandText(
-    'kubectl annotate',
-    'serviceaccount',
-    name,
-    ['--namespace', namespace],
-    wordWithShellVariables(annotation),
-  ),
-]
-
-const formatBindInstruction = (): string => t`Set the variables, and bind the identity:`
 
 /**
  * Source: vcluster-docs third-party-integrations/pod-identity, and the manual of Amazon EKS for IRSA.
@@ -116,15 +119,14 @@ export const identityMethods: readonly IdentityMethod[] = [
     title: 'EKS Pod Identity',
     platform: 'eks',
     steps: ({ namespace, name }) => [
-      [
-        t`Trust policy of the IAM role:`,
-        formatTrustPolicy({
+      {
+        instruction: t`Trust policy of the IAM role:`,
+        textToCopy: formatTrustPolicy({
           Principal: { Service: 'pods.eks.amazonaws.com' },
           Action: ['sts:AssumeRole', 'sts:TagSession'],
         }),
-      ],
-      [
-        formatBindInstruction(),
+      },
+      buildBindStep(
         formatCommandText(
           'aws eks create-pod-identity-association',
           ['--cluster-name', wordWithShellVariables('$HOST_CLUSTER')],
@@ -132,23 +134,23 @@ export const identityMethods: readonly IdentityMethod[] = [
           ['--namespace', namespace],
           ['--service-account', name],
         ),
-      ],
+      ),
     ],
   },
   {
     title: 'IRSA',
     platform: 'eks',
     steps: (hostAccount, virtualAccount) => [
-      [
-        t`Trust policy of the IAM role. Replace ACCOUNT_ID, and ISSUER with the host cluster’s OIDC issuer without https://.`,
-        formatTrustPolicy({
+      {
+        instruction: t`Trust policy of the IAM role. Replace ACCOUNT_ID, and ISSUER with the host cluster’s OIDC issuer without https://.`,
+        textToCopy: formatTrustPolicy({
           Principal: { Federated: 'arn:aws:iam::ACCOUNT_ID:oidc-provider/ISSUER' },
           Action: 'sts:AssumeRoleWithWebIdentity',
           Condition: {
             StringEquals: { 'ISSUER:aud': 'sts.amazonaws.com', 'ISSUER:sub': formatSubject(hostAccount) },
           },
         }),
-      ],
+      },
       buildAnnotateStep(virtualAccount, 'eks.amazonaws.com/role-arn=$ROLE_ARN'),
     ],
   },
@@ -156,8 +158,7 @@ export const identityMethods: readonly IdentityMethod[] = [
     title: 'GKE',
     platform: 'gke',
     steps: ({ namespace, name }, virtualAccount) => [
-      [
-        formatBindInstruction(),
+      buildBindStep(
         formatCommandText(
           'gcloud iam service-accounts add-iam-policy-binding',
           wordWithShellVariables('$IAM_ACCOUNT_EMAIL'),
@@ -167,7 +168,7 @@ export const identityMethods: readonly IdentityMethod[] = [
             wordWithShellVariables(`serviceAccount:$HOST_PROJECT_ID.svc.id.goog[${namespace}/${name}]`),
           ],
         ),
-      ],
+      ),
       buildAnnotateStep(virtualAccount, 'iam.gke.io/gcp-service-account=$IAM_ACCOUNT_EMAIL'),
     ],
   },
@@ -175,8 +176,7 @@ export const identityMethods: readonly IdentityMethod[] = [
     title: 'AKS',
     platform: 'aks',
     steps: (hostAccount, virtualAccount) => [
-      [
-        formatBindInstruction(),
+      buildBindStep(
         formatCommandText(
           'az identity federated-credential create',
           ['--name', joinAndShortenName(hostAccount.namespace, hostAccount.name).replaceAll('.', '-')],
@@ -186,9 +186,34 @@ export const identityMethods: readonly IdentityMethod[] = [
           ['--subject', formatSubject(hostAccount)],
           ['--audiences', 'api://AzureADTokenExchange'],
         ),
-      ],
+      ),
       buildAnnotateStep(virtualAccount, 'azure.workload.identity/client-id=$CLIENT_ID'),
-      [t`Give its pods this label:`, 'azure.workload.identity/use: "true"'],
+      { instruction: t`Give its pods this label:`, textToCopy: 'azure.workload.identity/use: "true"' },
     ],
   },
 ]
+
+function buildBindStep(command: string): IdentityStep {
+  return { instruction: t`Set the variables, and bind the identity:`, textToCopy: command }
+}
+
+function buildAnnotateStep({ namespace, name }: ServiceAccount, annotation: string): IdentityStep {
+  return {
+    instruction: t`Then, in the virtual cluster:`,
+    textToCopy: formatCommandText(
+      'kubectl annotate',
+      'serviceaccount',
+      name,
+      ['--namespace', namespace],
+      wordWithShellVariables(annotation),
+    ),
+  }
+}
+
+function formatSubject({ namespace, name }: ServiceAccount): string {
+  return `system:serviceaccount:${namespace}:${name}`
+}
+
+function formatTrustPolicy(statement: JsonObject): string {
+  return JSON.stringify({ Version: '2012-10-17', Statement: [{ Effect: 'Allow', ...statement }] }, null, 2)
+}

@@ -17,98 +17,120 @@ import { read } from '../../text/values/tree.ts'
 import { readObjectName, type RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from './write.ts'
 
-// The commands that verify, after an upgrade or a rollback, that the expected chart version really runs.
+// Builds the commands that verify, after an upgrade or a rollback, that the expected version really runs.
+// Waiting for the pods would prove nothing, because the old ones are ready too.
 
-/** The versions that a deployment must lead to. */
+/** What a deployment must lead to, and the installer that makes it. */
 export interface ExpectedVersions {
-  /** The installation after the change. */
   readonly after: RunbookContext
   readonly installer: InstallerDetails
-  /** A shell variable to print instead of the chart version. */
+  /** A shell variable that the commands use in place of a fixed chart version. */
   readonly version?: ShellWord | undefined
-  /** Only the patch release changes, so a range of the minor version would also match the old one. */
+  /** The minor version stays, as from 0.36.0 to 0.36.1. */
   readonly isNewPatch?: boolean
   /** The tag of the Kubernetes image, if the change upgrades Kubernetes and keeps the chart. */
   readonly kubernetes?: ShellWord | undefined
 }
 
-const readChartLabel = (object: JsonObject): string =>
-  read.scalarAsString(object, ['metadata', 'labels', 'chart'])
-
-/**
- * Returns the control plane's workload, unless the values replace its label `chart`. The configuration Secret
- * always keeps that label.
- */
-function findLabelledObject({ controlPlane, rendered }: RunbookContext): { ref: string; label: string } {
-  const label = readChartLabel(controlPlane.object)
-  const secret = rendered.firstOfTemplate('config-secret.yaml')
-  return secret && readChartLabel(secret) !== label
-    ? { ref: `secret/${readObjectName(secret)}`, label: readChartLabel(secret) }
-    : { ref: controlPlane.kindAndName, label }
+/** An object whose label `chart` shows the chart version. */
+interface ChartLabelSource {
+  readonly kindAndName: string
+  /** For example, `vcluster-0.36.1`. */
+  readonly chartLabel: string
 }
 
-/** Prints a field of an object, and stops unless it matches the pattern. */
-function expectField(
-  facts: RunbookContext,
-  ref: string,
-  field: string,
-  pattern: ShellWord,
-): readonly PrintedCommand[] {
-  const printValue = shellCode`echo "$deployed"`
-  return [
-    assignShellVariable('deployed', kubectl(facts, 'get', ref, ['--output', `jsonpath={${field}}`])),
-    buildShellAssertion(
-      pipeCommands(printValue, buildShellCommand('grep -E', pattern)),
-      'the wanted version is not deployed.',
-      printValue,
-    ),
-  ]
+/** A field of an object in the host cluster, and the pattern for `grep -E` that it must match. */
+interface ExpectedField {
+  readonly kindAndName: string
+  readonly jsonPath: string
+  readonly pattern: ShellWord
 }
 
-/**
- * Returns commands that fail unless the expected version is deployed. Waiting for the pods proves nothing,
- * because the old ones are ready too. They read the label `chart` instead of Helm's record, which Argo CD and
- * Kustomize do not have. The label starts with the alias in a wrapper chart, and Flux may append a digest:
- * `tenant-0.36.1_5f2c`.
- */
-function expectVersions({
-  after,
-  installer,
-  version,
-  isNewPatch,
-  kubernetes,
-}: ExpectedVersions): readonly PrintedCommand[] {
-  const { ref, label } = findLabelledObject(after)
-  // Takes the version from the rendered label, such as `vcluster-0.36.1`.
-  const [exactVersion = after.catalog.chartVersion] = /\d+\.\d+\.\d[\w.-]*/.exec(label) ?? []
-  const versionPattern =
-    version ?? (installer.hasVersionRange && !isNewPatch ? `${after.catalog.minor}.[0-9]+` : exactVersion)
-  const imagesField = '.spec.template.spec.initContainers[*].image'
-  // The patterns are for `grep -E`. The chart version ends the label or precedes `_`; the image tag ends the
-  // list or precedes `@` or a space.
-  return [
-    ...expectField(after, ref, '.metadata.labels.chart', concatShellWords(versionPattern, '(_|$)')),
-    ...(kubernetes
-      ? expectField(
-          after,
-          after.controlPlane.kindAndName,
-          imagesField,
-          concatShellWords(':', kubernetes, '(@| |$)'),
-        )
-      : []),
-  ]
-}
+/** Matches `0.36.1` in `vcluster-0.36.1`, and versions such as `0.37.0-rc.1`. */
+const chartVersionPattern = /\d+\.\d+\.\d[\w.-]*/
 
 /**
- * Returns the check that follows every deployment, whichever tool makes it.
- * @param laterCommands run only if the expected version is deployed
- * @param note what the reader should see
+ * Returns the check that follows every deployment, whichever installer makes it.
+ * @param laterCommands commands that run only if the expected version is deployed
+ * @param expectedResult what the user should see
  */
-export const buildVersionCheckBlocks = (
-  expectedVersions: ExpectedVersions,
+export function buildVersionCheckBlocks(
+  goal: ExpectedVersions,
   laterCommands: readonly PrintedCommand[],
-  note: string,
-): readonly RunbookBlock[] => [
-  runbookBlock.introduction(t`Check which version runs, and repeat this while the deployment is under way:`),
-  runbookBlock.command([...expectVersions(expectedVersions), ...laterCommands], note),
-]
+  expectedResult: string,
+): readonly RunbookBlock[] {
+  const commands = [...buildChartVersionCheck(goal), ...buildKubernetesTagCheck(goal), ...laterCommands]
+  return [
+    runbookBlock.introduction(
+      t`Check which version runs, and repeat this while the deployment is under way:`,
+    ),
+    runbookBlock.command(commands, expectedResult),
+  ]
+}
+
+/**
+ * Builds commands that fail unless the expected chart version is deployed. They read the label `chart`,
+ * because with Argo CD or Kustomize, Helm has no record of the release.
+ */
+function buildChartVersionCheck(goal: ExpectedVersions): readonly PrintedCommand[] {
+  const { kindAndName, chartLabel } = chooseChartLabelSource(goal.after)
+  // Only the end of the label is compared, because it starts with the alias in a wrapper chart. Flux may
+  // append a digest, as in `tenant-0.36.1_5f2c`.
+  const pattern = concatShellWords(chooseVersionPattern(goal, chartLabel), '(_|$)')
+  return buildFieldCheck(goal.after, { kindAndName, jsonPath: '.metadata.labels.chart', pattern })
+}
+
+/**
+ * Chooses the control plane's workload, or the configuration Secret if the values replace the workload's
+ * label `chart`. The Secret always keeps the chart's own label.
+ */
+function chooseChartLabelSource({ controlPlane, rendered }: RunbookContext): ChartLabelSource {
+  const workloadLabel = readChartLabel(controlPlane.object)
+  const secret = rendered.firstOfTemplate('config-secret.yaml')
+  if (secret && readChartLabel(secret) !== workloadLabel) {
+    return { kindAndName: `secret/${readObjectName(secret)}`, chartLabel: readChartLabel(secret) }
+  }
+  return { kindAndName: controlPlane.kindAndName, chartLabel: workloadLabel }
+}
+
+function readChartLabel(object: JsonObject): string {
+  return read.scalarAsString(object, ['metadata', 'labels', 'chart'])
+}
+
+/** Returns the chart version as a pattern for `grep -E`: `0.36.1`, `0.36.[0-9]+`, or a shell variable. */
+function chooseVersionPattern(goal: ExpectedVersions, chartLabel: string): ShellWord {
+  if (goal.version !== undefined) return goal.version
+  const { catalog } = goal.after
+  // With a version range, the installer chooses the patch release. In a patch upgrade, however, accepting any
+  // patch release would also accept the old one.
+  const acceptsAnyPatch = goal.installer.hasVersionRange && !goal.isNewPatch
+  if (acceptsAnyPatch) return `${catalog.minor}.[0-9]+`
+  return chartVersionPattern.exec(chartLabel)?.[0] ?? catalog.chartVersion
+}
+
+/**
+ * Builds commands that fail unless the expected Kubernetes image is deployed; empty if no tag is expected.
+ */
+function buildKubernetesTagCheck(goal: ExpectedVersions): readonly PrintedCommand[] {
+  if (!goal.kubernetes) return []
+  return buildFieldCheck(goal.after, {
+    kindAndName: goal.after.controlPlane.kindAndName,
+    jsonPath: '.spec.template.spec.initContainers[*].image',
+    // The tag is followed by a digest, by the next image, or by the end of the list.
+    pattern: concatShellWords(':', goal.kubernetes, '(@| |$)'),
+  })
+}
+
+/** Builds commands that print the field, and fail unless it matches the pattern. */
+function buildFieldCheck(
+  context: RunbookContext,
+  { kindAndName, jsonPath, pattern }: ExpectedField,
+): readonly PrintedCommand[] {
+  const readFieldCommand = kubectl(context, 'get', kindAndName, ['--output', `jsonpath={${jsonPath}}`])
+  const printFieldCommand = shellCode`echo "$deployed"`
+  const matchCommand = pipeCommands(printFieldCommand, buildShellCommand('grep -E', pattern))
+  return [
+    assignShellVariable('deployed', readFieldCommand),
+    buildShellAssertion(matchCommand, 'the wanted version is not deployed.', printFieldCommand),
+  ]
+}

@@ -23,109 +23,139 @@ import {
   runbookBlock,
 } from './write.ts'
 
-// Guards destructive commands against running in the wrong cluster. A guard is a shell command that stops the
-// block unless kubectl points to the host cluster.
+// Protects destructive commands from running in the wrong cluster. A guard is shell code that is put before
+// such commands, and stops them. There are two guards:
+// - The release guard stops unless kubectl finds an object of the release.
+// - The context guard stops unless kubectl uses the context that the user has named.
 //
-// After `vcluster connect`, kubectl uses the virtual cluster, but the vCluster CLI still finds the host
-// cluster. A restore would then find no volumes to retain, and go on. Measured with 0.35.3 and 0.36.1.
+// The mistake is easy to make: after `vcluster connect`, kubectl uses the virtual cluster, but the vCluster
+// CLI still finds the host cluster. In a restore, kubectl would then find no volumes to protect from
+// deletion, and the CLI would restore all the same. Measured with 0.35.3 and 0.36.1.
 
-const wrongClusterMessage =
+const releaseGuardMessage =
   'kubectl does not find this virtual cluster. Run "vcluster disconnect", or switch to its host.'
 
-const assertFound = (query: PrintedCommand): PrintedCommand =>
-  buildShellAssertion(pipeCommands(query, buildShellCommand('grep -q', '.')), wrongClusterMessage)
-
-/** Runs a block only if a query of the host cluster prints at least one object. */
-export const runOnlyIfFound = (query: PrintedCommand, block: PrintedCommand): PrintedCommand =>
-  prependShellCheck(assertFound(query), block)
-
-/**
- * Lists the objects of the release. One is enough for the guard, because an earlier step may have deleted the
- * others. The volume claims outlive the release, and a failed installation may have got no further than
- * a Service or a ServiceAccount.
- */
-const findRelease = (target: CommandTarget): PrintedCommand =>
-  kubectl(target, 'get', ...selectReleaseObjects(target.config.release.name))
-
-const selectReleaseObjects = (name: ShellWord): readonly CommandPart[] => [
-  'sts,deploy,pod,pvc,svc,sa',
-  ['--output', 'name'],
-  ['--selector', concatShellWords('app in (vcluster,vcluster-etcd),release=', name)],
-]
-
-/** The guard by itself, for a release whose namespace and name are in shell variables. */
-export const assertReleaseExists = (namespace: ShellWord, name: ShellWord): PrintedCommand =>
-  assertFound(buildShellCommand('kubectl get', ...selectReleaseObjects(name), ['--namespace', namespace]))
-
-const disruptiveCommands = [
+const destructiveCommands = [
   ...['delete', 'drain', 'patch', 'rollout restart', 'scale', 'taint'].map((verb) => `kubectl ${verb}`),
   ...['certs rotate', 'delete', 'restore'].map((verb) => `vcluster ${verb}`),
   'helm rollback',
   'helm uninstall',
 ]
 
-/**
- * Calls for Argo CD objects get no guard, because Argo CD may run in a cluster other than the host cluster.
- */
-const isForArgoCd = ({ args }: ProgramCall): boolean => args.some((word) => word.includes('.argoproj.io/'))
-
-const needsGuard = (call: ProgramCall): boolean =>
-  matchesProgramCall(call, ...disruptiveCommands) && !isForArgoCd(call)
+const currentContextCommand = buildShellCommand('kubectl config current-context')
 
 /**
- * Puts a guard before each block that deletes, scales or restores something: it checks that kubectl uses the
- * host cluster. Runbooks, plans and repairs pass all their blocks through here. A block that has the guard
- * already stays as it is.
+ * The value of `$HOST_CONTEXT`, or the text `CONTEXT` if it is unset. Without that default, an unset variable
+ * would match the empty output of a kubectl without a context.
  */
-export const addHostGuardsToBlocks = (
-  target: CommandTarget,
-  blocks: readonly RunbookBlock[],
-): readonly RunbookBlock[] =>
-  blocks.map((block) =>
-    block.kind === 'command' &&
-    block.programCalls.some(needsGuard) &&
-    !block.text.includes(wrongClusterMessage)
-      ? { ...block, ...runOnlyIfFound(findRelease(target), block) }
-      : block,
-  )
+const expectedContext = { shellText: '"${HOST_CONTEXT:-CONTEXT}"' }
 
-const showContext = buildShellCommand('kubectl config current-context')
-
-/**
- * Stops unless the current context is `$HOST_CONTEXT`. The default `CONTEXT` keeps an unset variable from
- * matching the empty output of a kubectl without a context.
- */
-const contextCheck = buildShellAssertion(
-  shellCode`test "$(${showContext})" = ${{ shellText: '"${HOST_CONTEXT:-CONTEXT}"' }}`,
+const contextGuard = buildShellAssertion(
+  shellCode`test "$(${currentContextCommand})" = ${expectedContext}`,
   'the current context of kubectl is not the one in HOST_CONTEXT.',
 )
 
 /**
- * Argo CD and Terraform choose their cluster themselves, so the context says nothing about their commands.
+ * Adds the release guard to each block that deletes, scales or restores something, unless the block has it
+ * already. Runbooks, plans and repairs pass all their blocks through here.
  */
-const needsContext = (block: RunbookBlock): block is RunbookCommandBlock =>
-  block.kind === 'command' &&
-  block.programCalls.some((call) => needsGuard(call) || matchesProgramCall(call, 'flux delete'))
-
-/**
- * Asks for the context of the host cluster, and makes the blocks of an uninstall or a restore check it. The
- * usual guard cannot tell staging from production if both have a release of this name. Commands that name
- * their context need no check.
- */
-export function requireHostContext(
-  { context }: CommandTarget,
+export function addHostGuardsToBlocks(
+  target: CommandTarget,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
-  const firstIndex = blocks.findIndex(needsContext)
-  if (context !== undefined || firstIndex < 0) return blocks
-  // The question goes before the first guarded block, and before the text that introduces it (its "lead").
-  const previousBlock = blocks[firstIndex - 1]
-  const hasLead = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
-  const question = runbookBlock.command(
+  return blocks.map((block) => {
+    if (!needsReleaseGuard(block)) return block
+    const releaseQuery = kubectl(target, 'get', ...buildReleaseQueryArgs(target.config.release.name))
+    return addGuardToBlock(block, buildObjectsExistGuard(releaseQuery))
+  })
+}
+
+/**
+ * Adds the context guard to the blocks of an uninstall or a restore, and a block that asks the user for the
+ * context. The release guard is not enough there: it cannot tell staging from production if both have a
+ * release of this name.
+ */
+export function requireHostContext(
+  target: CommandTarget,
+  blocks: readonly RunbookBlock[],
+): readonly RunbookBlock[] {
+  const commandsNameTheirContext = target.context !== undefined
+  const firstGuardedIndex = blocks.findIndex(needsContextGuard)
+  if (commandsNameTheirContext || firstGuardedIndex < 0) return blocks
+
+  const guardedBlocks = blocks.map((block) =>
+    needsContextGuard(block) ? addGuardToBlock(block, contextGuard) : block,
+  )
+  const contextPrompt = runbookBlock.command(
     declarePlaceholderVariable('HOST_CONTEXT', 'CONTEXT'),
     t`Replace CONTEXT with the kubectl context of the host cluster. Another host cluster may have a virtual cluster with the same name.`,
   )
-  return blocks
-    .map((block) => (needsContext(block) ? { ...block, ...prependShellCheck(contextCheck, block) } : block))
-    .toSpliced(hasLead ? firstIndex - 1 : firstIndex, 0, question)
+  // The prompt must not separate the first guarded block from its introduction.
+  const previousBlock = blocks[firstGuardedIndex - 1]
+  const hasIntroduction = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
+  const promptIndex = hasIntroduction ? firstGuardedIndex - 1 : firstGuardedIndex
+  return guardedBlocks.toSpliced(promptIndex, 0, contextPrompt)
+}
+
+/** Returns `script` with a guard that stops it unless `query` prints at least one object. */
+export function runOnlyIfFound(query: PrintedCommand, script: PrintedCommand): PrintedCommand {
+  return prependShellCheck(buildObjectsExistGuard(query), script)
+}
+
+/** Builds the release guard by itself, for a release whose namespace and name are in shell variables. */
+export function assertReleaseExists(namespace: ShellWord, name: ShellWord): PrintedCommand {
+  const releaseQuery = buildShellCommand('kubectl get', ...buildReleaseQueryArgs(name), [
+    '--namespace',
+    namespace,
+  ])
+  return buildObjectsExistGuard(releaseQuery)
+}
+
+function buildObjectsExistGuard(query: PrintedCommand): PrintedCommand {
+  const anyOutputTest = pipeCommands(query, buildShellCommand('grep -q', '.'))
+  return buildShellAssertion(anyOutputTest, releaseGuardMessage)
+}
+
+/**
+ * Returns the arguments of `kubectl get` that list the objects of a release. Several kinds are listed,
+ * because most may be missing: an earlier step may have deleted all but the volume claims, and a failed
+ * installation may have created only a Service or a ServiceAccount.
+ */
+function buildReleaseQueryArgs(releaseName: ShellWord): readonly CommandPart[] {
+  return [
+    'sts,deploy,pod,pvc,svc,sa',
+    ['--output', 'name'],
+    ['--selector', concatShellWords('app in (vcluster,vcluster-etcd),release=', releaseName)],
+  ]
+}
+
+function addGuardToBlock(block: RunbookCommandBlock, guard: PrintedCommand): RunbookCommandBlock {
+  const { text, programCalls } = prependShellCheck(guard, block)
+  return { ...block, text, programCalls }
+}
+
+function needsReleaseGuard(block: RunbookBlock): block is RunbookCommandBlock {
+  if (block.kind !== 'command') return false
+  const hasReleaseGuard = block.text.includes(releaseGuardMessage)
+  return !hasReleaseGuard && block.programCalls.some(isDestructiveHostCall)
+}
+
+/**
+ * `flux delete` counts too, because it acts on the current context. The programs `argocd` and `terraform` do
+ * not count, because they choose their cluster themselves.
+ */
+function needsContextGuard(block: RunbookBlock): block is RunbookCommandBlock {
+  if (block.kind !== 'command') return false
+  return block.programCalls.some(
+    (call) => isDestructiveHostCall(call) || matchesProgramCall(call, 'flux delete'),
+  )
+}
+
+/**
+ * Calls for Argo CD's objects do not count, because Argo CD may run in a cluster other than the host cluster.
+ */
+function isDestructiveHostCall(call: ProgramCall): boolean {
+  if (!matchesProgramCall(call, ...destructiveCommands)) return false
+  const isForArgoCd = call.args.some((arg) => arg.includes('.argoproj.io/'))
+  return !isForArgoCd
 }

@@ -3,25 +3,53 @@ import type { RunbookCommandBlock, Runbook, RunbookBlock } from './write.ts'
 
 // Formats a runbook as Markdown.
 
+/** Matches whitespace, control characters, and marks that change the text direction. */
+const invisibleCharactersPattern = /[\s\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu
+
 /**
- * Puts text on one line, and escapes everything that Markdown would interpret. GitHub and GitLab turn
- * `@name`, `#1` and addresses into links and notifications even after a backslash, but not if a part of them
- * is code.
+ * Matches the character that makes a link: the `@` of `@name`, the `#` of `#1`, the colon of `://`, and the
+ * dot of `www.`.
  */
-export const escapeMarkdownText = (text: string): string =>
-  text
-    // Whitespace, control characters and marks that change the text direction become one space.
-    .replaceAll(/[\s\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, ' ')
-    // The group matches what starts a link: `@name`, `#1`, the colon of `://`, and the dot of `www.`. The
-    // rest is Markdown syntax.
-    .replaceAll(
-      /([@#](?=\w)|:(?=\/\/)|(?<=\bwww)\.)|[\\`*_{}<>[\]#|!~&]/gi,
-      (character, linkTrigger: string | undefined) =>
-        linkTrigger === undefined ? `\\${character}` : `<code>${character}</code>`,
-    )
-    // At the start of a line, `-`, `+`, `=` and `1.` would begin a list or underline a heading.
-    .replace(/^[-+=]/, '\\$&')
-    .replace(/^(\d+)(?=[.)](?: |$))/, '$1\\')
+const linkTriggerPattern = /[@#](?=\w)|:(?=\/\/)|(?<=\bwww)\./
+const markdownSyntaxPattern = /[\\`*_{}<>[\]#|!~&]/
+/** Both are replaced in one pass, so that neither replacement is escaped again. */
+const specialCharacterPattern = new RegExp(
+  `(${linkTriggerPattern.source})|${markdownSyntaxPattern.source}`,
+  'gi',
+)
+
+/** Matches a leading `-`, `+` or `=`, which would begin a list or underline a heading. */
+const leadingMarkerPattern = /^[-+=]/
+/** Matches the number in a leading `1. ` or `1) `, which would begin a numbered list. */
+const listNumberPattern = /^(?<number>\d+)(?=[.)](?: |$))/
+
+/**
+ * Returns the runbook as Markdown, ending with a newline. The sections are one heading level below the title.
+ */
+export function formatRunbookMarkdown({ title, sections }: Runbook, headingLevel = 1): string {
+  const paragraphs = [formatHeading(title, headingLevel)]
+  for (const section of sections) {
+    paragraphs.push(formatHeading(section.title, headingLevel + 1), ...section.blocks.map(formatBlock))
+  }
+  return `${paragraphs.join('\n\n')}\n`
+}
+
+/** Puts text on one line, and escapes everything that Markdown would interpret. */
+export function escapeMarkdownText(text: string): string {
+  return text
+    .replaceAll(invisibleCharactersPattern, ' ')
+    .replaceAll(specialCharacterPattern, escapeCharacter)
+    .replace(leadingMarkerPattern, '\\$&')
+    .replace(listNumberPattern, '$<number>\\')
+}
+
+/**
+ * GitHub and GitLab turn `@name`, `#1` and addresses into links and notifications even after a backslash, but
+ * not if a part of them is code.
+ */
+function escapeCharacter(character: string, linkTrigger: string | undefined): string {
+  return linkTrigger === undefined ? `\\${character}` : `<code>${character}</code>`
+}
 
 /** Returns a fenced code block. The fence is longer than any run of backticks in the text. */
 export function formatCodeBlock(text: string, language: string): string {
@@ -45,21 +73,10 @@ function formatBlock(block: RunbookBlock): string {
   if (block.kind === 'list') return block.items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')
   if (block.kind === 'command') return formatCommandBlock(block)
   const separatorRow = `|${'---|'.repeat(block.head.length)}`
-  return [formatMarkdownTableRow(block.head), separatorRow, ...block.rows.map(formatMarkdownTableRow)].join(
-    '\n',
-  )
+  const rows = [formatMarkdownTableRow(block.head), separatorRow, ...block.rows.map(formatMarkdownTableRow)]
+  return rows.join('\n')
 }
 
-/**
- * Returns the runbook as Markdown, ending with a newline. Names from the user's input are escaped. `level` is
- * that of the first heading.
- */
-export function formatRunbookMarkdown({ title, sections }: Runbook, level = 1): string {
-  const headingMarks = '#'.repeat(level)
-  const chapters = sections.map((section) =>
-    [`#${headingMarks} ${escapeMarkdownText(section.title)}`, ...section.blocks.map(formatBlock)].join(
-      '\n\n',
-    ),
-  )
-  return `${[`${headingMarks} ${escapeMarkdownText(title)}`, ...chapters].join('\n\n')}\n`
+function formatHeading(title: string, headingLevel: number): string {
+  return `${'#'.repeat(headingLevel)} ${escapeMarkdownText(title)}`
 }

@@ -11,29 +11,95 @@ import {
   listNamedWorkloads,
   type RunbookContext,
 } from './runbook-context.ts'
-import { type RunbookBlock, buildHostCheckBlocks, type SectionWriter, runbookBlock } from './write.ts'
+import { type RunbookBlock, buildHostCheckBlocks, type RunbookSection, runbookBlock } from './write.ts'
 
 // The runbook's section "Before you start": the checks of tools, permissions, storage and nodes that come
 // before the installation.
 
-const listDistinctNames = (names: readonly string[]): readonly string[] =>
-  [...new Set(names)].filter((name) => name !== '')
-
-/** Platforms whose default class has disks that can move to another node. */
+/** Platforms whose default storage class has disks that can move to another node. */
 const platformsWithMovableDisks: readonly (Platform | null)[] = ['aks', 'eks', 'gke']
 
-/**
- * Local disks stay on their node. Measured with Kubernetes 1.36.2: the volume of the member waits for the old
- * node.
- */
-function warnOfLocalDisks(facts: RunbookContext): readonly RunbookBlock[] {
-  const hasReplicasOnDefaultClass = listNamedWorkloads(facts).some(
-    ({ claimTemplates, replicas }) =>
-      replicas > 1 &&
-      claimTemplates.some((template) => read.scalarAsString(template, ['spec', 'storageClassName']) === ''),
+const clusterRbacResources = [
+  { kind: 'ClusterRole', resource: 'clusterroles.rbac.authorization.k8s.io' },
+  { kind: 'ClusterRoleBinding', resource: 'clusterrolebindings.rbac.authorization.k8s.io' },
+]
+
+export function writePrerequisitesSection(context: RunbookContext): RunbookSection {
+  return {
+    id: 'prerequisites',
+    title: t`Before you start`,
+    blocks: [
+      ...buildErrorWarning(context),
+      buildToolCheck(),
+      buildPermissionCheck(context),
+      ...buildPreparationBlocks(context),
+      ...buildHostCheckBlocks(context.view.manualHostChecks),
+      ...buildLocalDiskWarning(context),
+      ...buildNodeChecks(context),
+    ],
+  }
+}
+
+/** Lists the errors that the configuration still has; empty without errors. */
+function buildErrorWarning({ view }: RunbookContext): readonly RunbookBlock[] {
+  const errors = view.findings.filter(({ severity }) => severity === 'error')
+  if (errors.length === 0) return []
+  return [
+    runbookBlock.warning(t`The configuration still has errors. Fix these first:`),
+    ...runbookBlock.list(errors.map(({ title, message }) => `${title}: ${message}`)),
+  ]
+}
+
+function buildToolCheck(): RunbookBlock {
+  const commandTexts = [
+    'kubectl config current-context',
+    'kubectl version',
+    'helm version',
+    'vcluster version',
+  ]
+  return runbookBlock.command(
+    commandTexts.map((text) => buildShellCommand(text)),
+    t`You should see the context of the host cluster, Helm 3.10 or later, and a vCluster CLI of the same minor version as the chart.`,
   )
-  if (!hasReplicasOnDefaultClass || platformsWithMovableDisks.includes(facts.config.cluster.platform))
-    return []
+}
+
+/** Checks permissions for the rendered objects. Those for cluster roles are the ones most often missing. */
+function buildPermissionCheck({ rendered, config }: RunbookContext): RunbookBlock {
+  const commands = [
+    buildCanCreateCommand('roles.rbac.authorization.k8s.io', ['--namespace', config.release.namespace]),
+  ]
+  for (const { kind, resource } of clusterRbacResources) {
+    if (rendered.ofKind(kind).length > 0) commands.push(buildCanCreateCommand(resource))
+  }
+  return runbookBlock.command(commands, t`You should see "yes" on every line.`)
+}
+
+function buildCanCreateCommand(resource: string, ...options: readonly ShellOption[]): PrintedCommand {
+  return buildShellCommand('kubectl auth can-i', 'create', resource, ...options)
+}
+
+/**
+ * Returns the commands that must run before this installation, such as those that copy the images or create
+ * the namespace of its Secrets.
+ */
+function buildPreparationBlocks({ view }: RunbookContext): readonly RunbookBlock[] {
+  const blocks: RunbookBlock[] = []
+  for (const { help, title } of view.manualHostChecks) {
+    if (help?.kind !== 'preparation') continue
+    const command = wrapRawShellText(help.text, { changeScope: 'cluster' })
+    blocks.push(runbookBlock.command(command, t`Afterwards: ${title}.`))
+  }
+  return blocks
+}
+
+/**
+ * Returns a warning if replicas may get local disks. Such a disk stays on its node, so after the node is
+ * replaced, the etcd member that used it keeps waiting for the old node. Measured with Kubernetes 1.36.2.
+ */
+function buildLocalDiskWarning(context: RunbookContext): readonly RunbookBlock[] {
+  if (platformsWithMovableDisks.includes(context.config.cluster.platform)) return []
+  const replicatedWorkloads = listNamedWorkloads(context).filter(({ replicas }) => replicas > 1)
+  if (!replicatedWorkloads.some(usesDefaultStorageClass)) return []
   return [
     runbookBlock.warning(
       t`If the default class uses local disks, such as rancher.io/local-path, replacing a node costs an etcd member, and the next drain hangs. Choose another class if your node upgrades replace nodes.`,
@@ -41,119 +107,59 @@ function warnOfLocalDisks(facts: RunbookContext): readonly RunbookBlock[] {
   ]
 }
 
+function usesDefaultStorageClass({ claimTemplates }: NamedWorkload): boolean {
+  return claimTemplates.some((template) => !read.scalarAsString(template, ['spec', 'storageClassName']))
+}
+
+/**
+ * Returns the checks that there are enough nodes. Workloads that would get the same command share a block.
+ */
+function buildNodeChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const workloadsByCommand = groupItems(
+    listNamedWorkloads(context),
+    (workload) => buildListNodesCommand(workload).text,
+  )
+  return [...workloadsByCommand.values()].map(buildSharedNodeCheck)
+}
+
+function buildSharedNodeCheck(workloads: readonly NamedWorkload[]): RunbookBlock {
+  const nodeNeeds = workloads.map(describeNodeNeeds).join('; ')
+  const zoneCount = Math.max(...workloads.map(countNeededZones))
+  const [firstWorkload] = workloads
+  return runbookBlock.command(
+    firstWorkload ? [buildListNodesCommand(firstWorkload)] : [],
+    zoneCount > 1
+      ? t`You should see Ready nodes in at least ${zoneCount} zones: ${nodeNeeds}. Each of them has a value for the labels that spread the pods.`
+      : t`You should see enough Ready nodes: ${nodeNeeds}. Each of them has a value for the labels that spread the pods.`,
+  )
+}
+
+/** Builds a command that lists the nodes that a workload selects, with the labels that spread its pods. */
 function buildListNodesCommand(workload: NamedWorkload): PrintedCommand {
-  const labelColumns = listDistinctNames([
+  const labelKeys = new Set([
     ...listTopologyKeys(workload),
     'kubernetes.io/hostname',
     'topology.kubernetes.io/zone',
   ])
+  const labelColumns = [...labelKeys].filter((key) => key !== '')
   const selector = formatKubectlSelector(read.object(workload.podSpec, ['nodeSelector']))
   const options: readonly ShellOption[] = selector === '' ? [] : [['--selector', selector]]
   return buildShellCommand('kubectl get', 'nodes', ['--label-columns', labelColumns.join(',')], ...options)
 }
 
-/** Checks for a required rule that keeps the replicas on different nodes. */
-const needsNodePerReplica = (workload: NamedWorkload): boolean =>
-  readPlacementRules(workload).some(
+function describeNodeNeeds(workload: NamedWorkload): string {
+  const needsNodePerReplica = readPlacementRules(workload).some(
     ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
   )
-
-const describeNodeNeeds = (workload: NamedWorkload): string =>
-  needsNodePerReplica(workload)
+  return needsNodePerReplica
     ? t`at least ${workload.replicas} for ${workload.kindAndName}, plus one to drain nodes without downtime`
     : t`one with enough capacity for ${workload.kindAndName}`
+}
 
 /** Returns the number of zones without which some replicas stay Pending. */
-const countNeededZones = (workload: NamedWorkload): number =>
-  Math.max(
-    ...readPlacementRules(workload).map(({ domainKind, isRequired, minDomains }) =>
-      domainKind === 'zone' && isRequired ? minDomains : 1,
-    ),
-    1,
+function countNeededZones(workload: NamedWorkload): number {
+  const requiredZoneRules = readPlacementRules(workload).filter(
+    ({ domainKind, isRequired }) => domainKind === 'zone' && isRequired,
   )
-
-/** Workloads with the same node requirements share a command. */
-function buildNodeChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  const workloads = listNamedWorkloads(facts)
-  return [...groupItems(workloads, (workload) => buildListNodesCommand(workload).text).values()].map(
-    (group) => {
-      const needs = group.map(describeNodeNeeds).join('; ')
-      const zones = Math.max(...group.map(countNeededZones))
-      // All workloads of a group have the same command, so the first one stands for them.
-      const [firstWorkload] = group
-      return runbookBlock.command(
-        firstWorkload ? [buildListNodesCommand(firstWorkload)] : [],
-        zones > 1
-          ? t`You should see Ready nodes in at least ${zones} zones: ${needs}. Each of them has a value for the labels that spread the pods.`
-          : t`You should see enough Ready nodes: ${needs}. Each of them has a value for the labels that spread the pods.`,
-      )
-    },
-  )
+  return Math.max(1, ...requiredZoneRules.map(({ minDomains }) => minDomains))
 }
-
-const buildCanCreateCommand = (resource: string, ...options: readonly ShellOption[]): PrintedCommand =>
-  buildShellCommand('kubectl auth can-i', 'create', resource, ...options)
-
-/** Checks permissions for the rendered objects. Those for cluster roles are the ones most often missing. */
-function buildPermissionChecks({ rendered, config }: RunbookContext): readonly RunbookBlock[] {
-  const kinds = [
-    ['ClusterRole', 'clusterroles.rbac.authorization.k8s.io'],
-    ['ClusterRoleBinding', 'clusterrolebindings.rbac.authorization.k8s.io'],
-  ] as const
-  const renderedKinds = kinds.filter(([kind]) => rendered.ofKind(kind).length > 0)
-  return [
-    runbookBlock.command(
-      [
-        buildCanCreateCommand('roles.rbac.authorization.k8s.io', ['--namespace', config.release.namespace]),
-        ...renderedKinds.map(([, resource]) => buildCanCreateCommand(resource)),
-      ],
-      t`You should see "yes" on every line.`,
-    ),
-  ]
-}
-
-/** Lists the errors that the configuration still has. */
-function warnOfErrors({ view }: RunbookContext): readonly RunbookBlock[] {
-  const errors = view.findings.filter(({ severity }) => severity === 'error')
-  return errors.length === 0
-    ? []
-    : [
-        runbookBlock.warning(t`The configuration still has errors. Fix these first:`),
-        ...runbookBlock.list(errors.map(({ title, message }) => `${title}: ${message}`)),
-      ]
-}
-
-/**
- * Returns the commands that must run before this installation, such as those that copy the images or create
- * the namespace of its Secrets.
- */
-const buildPreparationBlocks = ({ view }: RunbookContext): readonly RunbookBlock[] =>
-  view.manualHostChecks.flatMap(({ help, title }) =>
-    help?.kind === 'preparation'
-      ? [
-          runbookBlock.command(
-            wrapRawShellText(help.text, { changeScope: 'cluster' }),
-            t`Afterwards: ${title}.`,
-          ),
-        ]
-      : [],
-  )
-
-export const writePrerequisitesSection: SectionWriter = (facts) => ({
-  id: 'prerequisites',
-  title: t`Before you start`,
-  blocks: [
-    ...warnOfErrors(facts),
-    runbookBlock.command(
-      ['kubectl config current-context', 'kubectl version', 'helm version', 'vcluster version'].map(
-        (program) => buildShellCommand(program),
-      ),
-      t`You should see the context of the host cluster, Helm 3.10 or later, and a vCluster CLI of the same minor version as the chart.`,
-    ),
-    ...buildPermissionChecks(facts),
-    ...buildPreparationBlocks(facts),
-    ...buildHostCheckBlocks(facts.view.manualHostChecks),
-    ...warnOfLocalDisks(facts),
-    ...buildNodeChecks(facts),
-  ],
-})

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { deletesClaimsWithStatefulSet } from '../../cluster/topology/workloads.ts'
 import { getInstallerOperations, getInstallerOfDownload, tools } from '../../exchange/installers/tools.ts'
-import { buildShellCommand, type PrintedCommand } from '../../text/shell/command.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
 import { runOnlyIfFound, requireHostContext } from './host-guard.ts'
 import {
   isEffectiveSettingTrue,
@@ -15,7 +15,7 @@ import { buildWaitForNoPodsCommand } from './stores/procedure.ts'
 import {
   kubectl,
   type RunbookBlock,
-  type SectionWriter,
+  type RunbookSection,
   convertToolStepsToBlocks,
   runbookBlock,
 } from './write.ts'
@@ -23,120 +23,129 @@ import {
 // The runbook's section "Remove": how to delete the virtual cluster, and the namespaces and volumes that
 // outlive it.
 
+export function writeRemoveSection(context: RunbookContext): RunbookSection {
+  const removalBlocks = [
+    ...buildUninstallBlocks(context),
+    buildWaitForRemovalBlock(context),
+    ...buildNamespaceCleanup(context),
+    ...buildClaimCleanup(context),
+  ]
+  const guardedBlocks = requireHostContext(context, removalBlocks)
+  return { id: 'remove', title: t`Remove`, blocks: [...buildTenantVolumeWarning(context), ...guardedBlocks] }
+}
+
 /**
- * Removes the release with its tool. Helm leaves synced namespaces behind, while the vCluster CLI deletes
- * them.
+ * Warns that the volumes of the tenants' pods are lost: the Service of the release owns their claims in the
+ * host cluster, so Kubernetes deletes them together with it. With private nodes, there are no such claims.
  */
-function buildUninstallBlocks(facts: RunbookContext): readonly RunbookBlock[] {
-  const { release } = facts.config
-  const installer = getInstallerOfDownload(facts.config)
-  const operations = getInstallerOperations(installer)
-  const needsVclusterCli =
-    operations.allowsHelmCommands && !operations.removesSyncedNamespaces && syncsNamespaces(facts)
-  const steps = (needsVclusterCli ? tools.vcluster.operations : operations).remove({ release, installer })
+function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBlock[] {
+  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return []
   return [
-    ...(needsVclusterCli
-      ? [
-          runbookBlock.warning(
-            t`Do not use helm uninstall: synced namespaces and their workloads would keep running. Only the vCluster CLI deletes them.`,
-          ),
-        ]
-      : []),
-    ...convertToolStepsToBlocks(steps),
+    runbookBlock.warning(
+      t`The volumes of workloads are deleted as well. Back up the data that you need, or set the reclaim policy of these volumes to Retain.`,
+    ),
   ]
 }
 
 /**
- * Returns commands for the workload namespaces that outlive the release, because nothing in them is owned by
- * it. Synced namespaces may have existed before, so they are only listed and not deleted (loft-sh/vcluster
- * pkg/cli/cleanup_namespaces.go@v0.36.1).
+ * Returns the steps that remove the release with its installer. If that would be `helm uninstall`, and leave
+ * synced namespaces behind, the steps use the vCluster CLI instead.
  */
-function buildNamespaceCleanup(facts: RunbookContext): readonly RunbookBlock[] {
-  const { name, namespace } = facts.config.release
-  // vCluster labels these namespaces with NAMESPACE-x-NAME of the release.
-  const selector = [
-    '--selector',
-    `vcluster.loft.sh/managed-by=${joinAndShortenName(namespace, 'x', name)}`,
-  ] as const
-  const listNamespaces = buildShellCommand('kubectl get', 'namespaces', selector)
-  if (isEffectiveSettingTrue(facts, ['experimental', 'multiNamespaceMode', 'enabled']))
-    return [
-      runbookBlock.command(
-        listNamespaces,
-        t`You should see the namespaces of the workloads. The next command deletes them with everything in them.`,
-      ),
-      // The guard looks for the namespaces themselves, because the objects that the usual guard looks for may
-      // all be gone by now.
-      runbookBlock.command(
-        runOnlyIfFound(listNamespaces, buildShellCommand('kubectl delete', 'namespaces', selector)),
-      ),
-    ]
-  // With plain Helm, the uninstall has used the vCluster CLI, which has deleted the synced namespaces.
-  return syncsNamespaces(facts) &&
-    !getInstallerOperations(getInstallerOfDownload(facts.config)).allowsHelmCommands
-    ? [
-        runbookBlock.command(
-          listNamespaces,
-          t`You should see the synced namespaces, in which workloads keep running. Delete those that contain nothing else.`,
-        ),
-      ]
-    : []
+function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const { release } = context.config
+  const installer = getInstallerOfDownload(context.config)
+  const operations = getInstallerOperations(installer)
+  const leavesSyncedNamespaces = syncsNamespaces(context) && !operations.removesSyncedNamespaces
+  const shouldSwitchToVclusterCli = leavesSyncedNamespaces && operations.allowsHelmCommands
+  if (!shouldSwitchToVclusterCli) return convertToolStepsToBlocks(operations.remove({ release, installer }))
+  return [
+    runbookBlock.warning(
+      t`Do not use helm uninstall: synced namespaces and their workloads would keep running. Only the vCluster CLI deletes them.`,
+    ),
+    ...convertToolStepsToBlocks(tools.vcluster.operations.remove({ release, installer })),
+  ]
 }
 
-/** A StatefulSet labels its claims like its pods. */
-const listClaims = (facts: RunbookContext, { selector }: NamedWorkload): PrintedCommand =>
-  kubectl(facts, 'get', 'pvc', ['--selector', selector])
+/** Builds the block that waits until the pods of the control plane and of deployed etcd are gone. */
+function buildWaitForRemovalBlock(context: RunbookContext): RunbookBlock {
+  return runbookBlock.command(
+    listNamedWorkloads(context).map((workload) => buildWaitForNoPodsCommand(context, workload)),
+    t`Continue only when this succeeds. If it times out, the release still exists or a node is down: do not delete volumes.`,
+  )
+}
 
 /**
- * Lists and deletes the volume claims that remain. Leaves out those that are deleted with their StatefulSet,
- * or by the tool.
+ * Returns commands for the host namespaces of the tenants' pods, which outlive the release because it owns
+ * nothing in them. Those of multi-namespace mode are deleted. Synced namespaces may have existed before, so
+ * they are only listed (loft-sh/vcluster pkg/cli/cleanup_namespaces.go@v0.36.1).
  */
-function buildClaimCleanup(facts: RunbookContext): readonly RunbookBlock[] {
-  const installer = getInstallerOfDownload(facts.config)
-  const workloadsWithClaims = listNamedWorkloads(facts).filter(
+function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[] {
+  const { name, namespace } = context.config.release
+  // vCluster labels these namespaces with NAMESPACE-x-NAME of the release.
+  const ownerLabel = `vcluster.loft.sh/managed-by=${joinAndShortenName(namespace, 'x', name)}`
+  const listCommand = buildShellCommand('kubectl get', 'namespaces', ['--selector', ownerLabel])
+  if (isEffectiveSettingTrue(context, ['experimental', 'multiNamespaceMode', 'enabled'])) {
+    const deleteCommand = buildShellCommand('kubectl delete', 'namespaces', ['--selector', ownerLabel])
+    return [
+      runbookBlock.command(
+        listCommand,
+        t`You should see the namespaces of the workloads. The next command deletes them with everything in them.`,
+      ),
+      // Other deletions make sure of the right cluster by finding an object of the release. Those may all be
+      // gone by now, so this one looks for the namespaces themselves.
+      runbookBlock.command(runOnlyIfFound(listCommand, deleteCommand)),
+    ]
+  }
+
+  if (!syncsNamespaces(context)) return []
+  // The vCluster CLI deletes synced namespaces. `buildUninstallBlocks` uses it wherever Helm's commands are
+  // allowed.
+  const wasRemovedByVclusterCli = getInstallerOperations(
+    getInstallerOfDownload(context.config),
+  ).allowsHelmCommands
+  if (wasRemovedByVclusterCli) return []
+  return [
+    runbookBlock.command(
+      listCommand,
+      t`You should see the synced namespaces, in which workloads keep running. Delete those that contain nothing else.`,
+    ),
+  ]
+}
+
+/**
+ * Returns commands that list and delete the volume claims of the control plane and etcd. Leaves out the
+ * claims that are deleted with their StatefulSet, or by the installer.
+ */
+function buildClaimCleanup(context: RunbookContext): readonly RunbookBlock[] {
+  const workloadsWithClaims = listNamedWorkloads(context).filter(
     ({ object, claimTemplates }) => claimTemplates.length > 0 && !deletesClaimsWithStatefulSet(object),
   )
   if (workloadsWithClaims.length === 0) return []
-  const allClaims = workloadsWithClaims.flatMap(({ claimNamesPerPod }) => claimNamesPerPod.flat())
-  const { listRemainingClaims } = tools[installer.tool].operations
-  const remainingClaims = listRemainingClaims ? listRemainingClaims(allClaims, installer) : allClaims
-  const listBlock = runbookBlock.command(
-    workloadsWithClaims.map((workload) => listClaims(facts, workload)),
+
+  // A StatefulSet labels its claims like its pods, so the selector of the pods finds them.
+  const showClaimsBlock = runbookBlock.command(
+    workloadsWithClaims.map(({ selector }) => kubectl(context, 'get', 'pvc', ['--selector', selector])),
     t`You should see the volumes that remain. A new virtual cluster with the same name would reuse their data.`,
   )
-  if (remainingClaims === null)
+  const remainingClaims = findRemainingClaims(context, workloadsWithClaims)
+  if (remainingClaims === null) {
     return [
       runbookBlock.text(t`Whether the volumes remain cannot be determined from these values.`),
-      listBlock,
+      showClaimsBlock,
     ]
-  if (remainingClaims.length === 0) return [listBlock]
-  const refs = remainingClaims.map((claim) => `pvc/${claim}`)
-  return [
-    listBlock,
-    runbookBlock.command(kubectl(facts, 'delete', ...refs), t`The data is permanently deleted.`),
-  ]
+  }
+  if (remainingClaims.length === 0) return [showClaimsBlock]
+  const deleteCommand = kubectl(context, 'delete', ...remainingClaims.map((claim) => `pvc/${claim}`))
+  return [showClaimsBlock, runbookBlock.command(deleteCommand, t`The data is permanently deleted.`)]
 }
 
-export const writeRemoveSection: SectionWriter = (facts) => ({
-  id: 'remove',
-  title: t`Remove`,
-  blocks: [
-    // Synced claims are owned by the Service of the release; with private nodes, none are synced.
-    ...(isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
-      ? []
-      : [
-          runbookBlock.warning(
-            t`The volumes of workloads are deleted as well. Back up the data that you need, or set the reclaim policy of these volumes to Retain.`,
-          ),
-        ]),
-    ...requireHostContext(facts, [
-      ...buildUninstallBlocks(facts),
-      runbookBlock.command(
-        listNamedWorkloads(facts).map((workload) => buildWaitForNoPodsCommand(facts, workload)),
-        t`Continue only when this succeeds. If it times out, the release still exists or a node is down: do not delete volumes.`,
-      ),
-      ...buildNamespaceCleanup(facts),
-      ...buildClaimCleanup(facts),
-    ]),
-  ],
-})
+/** Returns the names of the claims that the installer leaves behind; null if that cannot be determined. */
+function findRemainingClaims(
+  { config }: RunbookContext,
+  workloads: readonly NamedWorkload[],
+): readonly string[] | null {
+  const installer = getInstallerOfDownload(config)
+  const allClaims = workloads.flatMap(({ claimNamesPerPod }) => claimNamesPerPod.flat())
+  const { listRemainingClaims } = tools[installer.tool].operations
+  return listRemainingClaims ? listRemainingClaims(allClaims, installer) : allClaims
+}

@@ -3,14 +3,12 @@ import { planMachines } from '../../cluster/assumptions/machines.ts'
 import { buildAlertSections } from './alerts.ts'
 import { writeBackupSection, writeDamagedDatabaseSection, writeRestoreSection } from './back-up.ts'
 import { addHostGuardsToBlocks } from './host-guard.ts'
-import {
-  writeConnectSection,
-  writeDnsSection,
-  writeInstallSection,
-  writeJoinNodesSection,
-} from './install.ts'
+import { writeCertificatesSection } from './certificates.ts'
+import { writeConnectSection, writeDnsSection, writeJoinNodesSection } from './connect.ts'
+import { writeFailuresSection } from './failures.ts'
+import { writeInstallSection } from './install.ts'
 import { writeFailoverSection } from './fail-over.ts'
-import { writeCertificatesSection, writeFailuresSection, writeImmutableSettingsSection } from './operate.ts'
+import { writeImmutableSettingsSection } from './operate.ts'
 import { writePrerequisitesSection } from './prerequisites.ts'
 import { writeRemoveSection } from './remove.ts'
 import { writeScaleSection } from './scale.ts'
@@ -27,10 +25,10 @@ export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } fro
 // sections together.
 
 /**
- * The writers of the sections for a virtual cluster that has a host cluster, in order. Each returns one
- * section or null, except that of the alerts, which returns several.
+ * Builds the sections of a virtual cluster on a host cluster, in order. Each function returns one section, or
+ * null if it does not apply. Only the alerts have several sections.
  */
-const sectionWriters: readonly (SectionWriter | typeof buildAlertSections)[] = [
+const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = [
   writePrerequisitesSection,
   writeInstallSection,
   writeVerifySection,
@@ -51,44 +49,38 @@ const sectionWriters: readonly (SectionWriter | typeof buildAlertSections)[] = [
   writeRemoveSection,
 ]
 
-function explainMissingRunbook({ view }: RunbookInput): RunbookSection {
-  const [rejection] = view.helmRejections
-  return {
-    id: 'missing',
-    title: t`No runbook yet`,
-    blocks: [
-      runbookBlock.warning(
-        rejection
-          ? t`The chart rejects this configuration: ${rejection.message}`
-          : t`The chart renders no control plane for this configuration.`,
-      ),
-    ],
-  }
-}
-
 /**
  * Creates the runbook of a configuration, from checks before the installation to its removal. Names in
  * commands come from the rendered manifests or follow the control plane's own rules. Passwords and addresses
- * that only the reader knows are capitals or shell variables. If no control plane is rendered, a single
- * section says why.
+ * that only the user knows are capitals or shell variables.
  */
 export function buildRunbook(input: RunbookInput): Runbook {
-  const { release } = input.config
-  const facts = collectRunbookContext(input)
-  // Only Standalone and the Docker driver have machines. They have no host cluster, and so other sections.
+  const { name, namespace } = input.config.release
+  const { chartVersion } = input.catalog
+  const context = collectRunbookContext(input)
+  // Only Standalone and the Docker driver, which run without a host cluster, have machines.
   const machines = planMachines(input.config)
-  if (facts && machines)
-    return {
-      title: t`Runbook: ${release.name}, vCluster ${input.catalog.chartVersion}`,
-      sections: buildHostlessRunbookSections({ ...input, machines }),
-    }
+  const title = t`Runbook: ${name} in ${namespace}, vCluster ${chartVersion}`
+
+  const hasControlPlane = context !== null
+  if (!hasControlPlane) return { title, sections: [buildNoRunbookSection(input)] }
+  if (!machines) return { title, sections: buildHostedSections(context) }
   return {
-    title: t`Runbook: ${release.name} in ${release.namespace}, vCluster ${input.catalog.chartVersion}`,
-    sections: facts ? buildHostedSections(facts) : [explainMissingRunbook(input)],
+    title: t`Runbook: ${name}, vCluster ${chartVersion}`,
+    sections: buildHostlessRunbookSections({ ...input, machines }),
   }
 }
 
-const buildHostedSections = (facts: RunbookContext): readonly RunbookSection[] =>
-  sectionWriters
-    .flatMap((writer) => writer(facts) ?? [])
-    .map((section) => ({ ...section, blocks: addHostGuardsToBlocks(facts, section.blocks) }))
+function buildHostedSections(context: RunbookContext): readonly RunbookSection[] {
+  const sections = sectionBuilders.flatMap((buildSection) => buildSection(context) ?? [])
+  return sections.map((section) => ({ ...section, blocks: addHostGuardsToBlocks(context, section.blocks) }))
+}
+
+/** Builds the single section that says why the chart renders no control plane. */
+function buildNoRunbookSection({ view }: RunbookInput): RunbookSection {
+  const [rejection] = view.helmRejections
+  const reason = rejection
+    ? t`The chart rejects this configuration: ${rejection.message}`
+    : t`The chart renders no control plane for this configuration.`
+  return { id: 'missing', title: t`No runbook yet`, blocks: [runbookBlock.warning(reason)] }
+}

@@ -5,13 +5,11 @@ import { buildConnectCommand } from '../../exchange/installers/shared/commands.t
 import { warnOfSecretFiles } from './install.ts'
 import { buildApplyChangeBlocks } from './installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from './runbook-context.ts'
-import { kubectl, type SectionWriter, runbookBlock } from './write.ts'
+import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 
-/** Runs kubectl in the virtual cluster, without changing the context. */
-const kubectlInVirtualCluster = ({ config }: RunbookContext, ...words: readonly string[]): PrintedCommand =>
-  buildConnectCommand(config, commandAfterDoubleDash('kubectl', ...words))
+const podName = 'hello'
 
 /**
  * Meets the Pod Security Standard "restricted", which the virtual cluster or the host cluster may enforce.
@@ -23,40 +21,38 @@ const securityContext = {
   seccompProfile: { type: 'RuntimeDefault' },
 }
 
-const restrictedNginx = [
+/** The arguments of `kubectl run` for an nginx pod with that security context. */
+const restrictedNginxArgs = [
   '--image=nginxinc/nginx-unprivileged',
   '--override-type=strategic',
-  `--overrides=${JSON.stringify({ spec: { containers: [{ name: 'hello', securityContext }] } })}`,
+  `--overrides=${JSON.stringify({ spec: { containers: [{ name: podName, securityContext }] } })}`,
 ]
 
 /** Explains how to run a pod in the virtual cluster, and where to find it in the host cluster. */
-export const writeFirstPodSection: SectionWriter = (facts) => ({
-  id: 'first-pod',
-  title: t`First pod`,
-  blocks: [
+export function writeFirstPodSection(context: RunbookContext): RunbookSection {
+  const blocks = [
     runbookBlock.command(
       [
-        kubectlInVirtualCluster(facts, 'run', 'hello', ...restrictedNginx),
-        kubectlInVirtualCluster(facts, 'get', 'pods'),
+        buildVirtualKubectlCommand(context, 'run', podName, ...restrictedNginxArgs),
+        buildVirtualKubectlCommand(context, 'get', 'pods'),
       ],
       t`The pod is Running within a minute. Your own manifests and Helm charts work in the same way.`,
     ),
-    // Pods on private nodes are not synced.
-    ...(isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
-      ? []
-      : [
-          runbookBlock.command(
-            kubectl(facts, 'get', 'pods'),
-            t`The host cluster runs the same pod under a longer name.`,
-          ),
-        ]),
-    runbookBlock.command(kubectlInVirtualCluster(facts, 'delete', 'pod/hello')),
-  ],
-})
+  ]
+  const isPodSyncedToHost = !isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+  if (isPodSyncedToHost) {
+    const listHostPodsCommand = kubectl(context, 'get', 'pods')
+    blocks.push(
+      runbookBlock.command(listHostPodsCommand, t`The host cluster runs the same pod under a longer name.`),
+    )
+  }
+  blocks.push(runbookBlock.command(buildVirtualKubectlCommand(context, 'delete', `pod/${podName}`)))
+  return { id: 'first-pod', title: t`First pod`, blocks }
+}
 
 /** Explains how to change the virtual cluster later. */
-export const writeUpgradeSection: SectionWriter = (facts) => {
-  const installer = getInstallerOfDownload(facts.config)
+export function writeUpgradeSection(context: RunbookContext): RunbookSection {
+  const installer = getInstallerOfDownload(context.config)
   return {
     id: 'upgrade',
     title: t`Upgrade`,
@@ -64,8 +60,16 @@ export const writeUpgradeSection: SectionWriter = (facts) => {
       runbookBlock.text(
         t`Back up first. Then open the values file in the wizard as a running cluster, and choose another version or change settings: it shows the safe steps, and what cannot be changed.`,
       ),
-      ...warnOfSecretFiles(facts),
-      ...buildApplyChangeBlocks({ after: facts, installer, isPaused: false, keepsVersions: true }),
+      ...warnOfSecretFiles(context),
+      ...buildApplyChangeBlocks({ after: context, installer, isPaused: false, keepsVersions: true }),
     ],
   }
+}
+
+/**
+ * Builds `vcluster connect … -- kubectl …`, which reaches the virtual cluster without changing kubectl's
+ * context.
+ */
+function buildVirtualKubectlCommand({ config }: RunbookContext, ...args: readonly string[]): PrintedCommand {
+  return buildConnectCommand(config, commandAfterDoubleDash('kubectl', ...args))
 }

@@ -10,6 +10,7 @@ import {
 } from './runbook-context.ts'
 import {
   runWithEtcdConnection,
+  type EtcdAccess,
   findEtcdAccess,
   etcdctl,
   localEtcdctl,
@@ -21,27 +22,55 @@ import {
   buildReleaseHelmCommand,
   isReleaseKnownToHelm,
   kubectl,
-  type SectionWriter,
+  type RunbookSection,
   runbookBlock,
 } from './write.ts'
 
 // The runbook's section "Verify": commands that show whether a new virtual cluster runs as configured, each
 // with its expected output.
 
-const describeEtcdPods = ({ replicas }: NamedWorkload): string =>
-  replicas > 1
-    ? t`${replicas} etcd pods, all Running and ready, on different nodes if anti-affinity requires it.`
-    : t`${replicas} etcd pod${pluralSuffix(replicas)}, all Running and ready.`
+const etcdTableOption = ['--write-out', 'table'] as const
 
-const describeControlPlanePods = ({ replicas }: NamedWorkload): string =>
-  replicas > 1
-    ? t`${replicas} control-plane pods, all Running and ready, on different nodes if anti-affinity requires it.`
-    : t`${replicas} control-plane pod${pluralSuffix(replicas)}, all Running and ready.`
+export function writeVerifySection(context: RunbookContext): RunbookSection {
+  const { controlPlane, deployedEtcd } = context
+  const blocks = [...buildHelmStatusChecks(context)]
+  if (deployedEtcd) blocks.push(...buildPodChecks(context, deployedEtcd, describeEtcdPods(deployedEtcd)))
+  blocks.push(
+    ...buildPodChecks(context, controlPlane, describeControlPlanePods(controlPlane)),
+    ...buildClaimChecks(context),
+    ...buildLeaderChecks(context),
+    ...buildEtcdChecks(context),
+    ...buildDisruptionBudgetChecks(context),
+  )
+  return { id: 'verify', title: t`Verify`, blocks }
+}
+
+function buildHelmStatusChecks(context: RunbookContext): readonly RunbookBlock[] {
+  if (!isReleaseKnownToHelm(context)) return []
+  return [
+    runbookBlock.command(
+      buildReleaseHelmCommand(context, 'status'),
+      t`STATUS should be "deployed". pending-install or pending-upgrade: a Helm run was interrupted.`,
+    ),
+  ]
+}
+
+function describeEtcdPods({ replicas }: NamedWorkload): string {
+  const isOneOrZero = replicas <= 1
+  if (isOneOrZero) return t`${replicas} etcd pod${pluralSuffix(replicas)}, all Running and ready.`
+  return t`${replicas} etcd pods, all Running and ready, on different nodes if anti-affinity requires it.`
+}
+
+function describeControlPlanePods({ replicas }: NamedWorkload): string {
+  const isOneOrZero = replicas <= 1
+  if (isOneOrZero) return t`${replicas} control-plane pod${pluralSuffix(replicas)}, all Running and ready.`
+  return t`${replicas} control-plane pods, all Running and ready, on different nodes if anti-affinity requires it.`
+}
 
 function buildPodChecks(
-  facts: RunbookContext,
+  context: RunbookContext,
   workload: NamedWorkload,
-  expected: string,
+  expectedPods: string,
 ): readonly RunbookBlock[] {
   const { kind, kindAndName, selector, containerName } = workload
   // The events of the owner say why a pod does not exist.
@@ -49,35 +78,35 @@ function buildPodChecks(
   return [
     runbookBlock.command(
       [
-        buildWaitForRolloutCommand(facts, workload),
-        kubectl(facts, 'get', 'pods', ['--selector', selector], ['--output', 'wide']),
+        buildWaitForRolloutCommand(context, workload),
+        kubectl(context, 'get', 'pods', ['--selector', selector], ['--output', 'wide']),
       ],
-      `${expected} ${t`Pending: read the events of the pod. Missing: read those of its owner; a quota or the pod security level of the namespace may reject it. Restarting: read the log of the last run.`}`,
+      `${expectedPods} ${t`Pending: read the events of the pod. Missing: read those of its owner; a quota or the pod security level of the namespace may reject it. Restarting: read the log of the last run.`}`,
     ),
     runbookBlock.command(
       [
-        kubectl(facts, 'describe', `${ownerResource},pods`, ['--selector', selector]),
-        kubectl(facts, 'logs', kindAndName, ['--container', containerName], ['--tail', '100']),
+        kubectl(context, 'describe', `${ownerResource},pods`, ['--selector', selector]),
+        kubectl(context, 'logs', kindAndName, ['--container', containerName], ['--tail', '100']),
       ],
       t`Only if something is wrong.`,
     ),
   ]
 }
 
-function buildClaimChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  const refs = listNamedWorkloads(facts).flatMap(listVolumeClaimRefs)
-  if (refs.length === 0) return []
+function buildClaimChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const claimRefs = listNamedWorkloads(context).flatMap(listVolumeClaimRefs)
+  if (claimRefs.length === 0) return []
   return [
     runbookBlock.command(
-      kubectl(facts, 'get', ...refs),
+      kubectl(context, 'get', ...claimRefs),
       t`Every volume should be Bound. Pending: the storage class is missing, or the volume waits for a pod that cannot be scheduled.`,
     ),
   ]
 }
 
-function buildLeaderChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  if (facts.controlPlane.replicas < 2) return []
-  const { lease, leaseNamespace, leaseHolderSuffix } = getSecretAndLeaseNames(facts)
+function buildLeaderChecks(context: RunbookContext): readonly RunbookBlock[] {
+  if (context.controlPlane.replicas < 2) return []
+  const { lease, leaseNamespace, leaseHolderSuffix } = getSecretAndLeaseNames(context)
   const output = 'jsonpath={.spec.holderIdentity}{"\\n"}{.spec.renewTime}{"\\n"}'
   return [
     runbookBlock.command(
@@ -92,75 +121,55 @@ function buildLeaderChecks(facts: RunbookContext): readonly RunbookBlock[] {
   ]
 }
 
-function buildEtcdChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  const { deployedEtcd, controlPlane } = facts
-  const access = findEtcdAccess(facts)
-  const tableOutput = ['--write-out', 'table'] as const
-  const anyReadyMember = null
+function buildEtcdChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const access = findEtcdAccess(context)
   if (!access) return []
-  // Deployed etcd has etcdctl in its container. Any other etcd is queried from the reader's machine.
-  if (deployedEtcd && access.container)
-    return [
-      runbookBlock.command(
-        [
-          etcdctl(access, anyReadyMember, 'member list', tableOutput),
-          etcdctl(access, anyReadyMember, 'endpoint status', ['--cluster'], tableOutput),
-          etcdctl(access, anyReadyMember, 'endpoint health', ['--cluster']),
-        ],
-        t`Every endpoint is healthy, ${deployedEtcd.replicas} of ${deployedEtcd.replicas} members are started, and exactly one is the leader. A missing member has lost its data or cannot reach the others on port 2380.`,
-      ),
-    ]
+  const { deployedEtcd, controlPlane } = context
+  const canRunEtcdctlInPod = deployedEtcd !== null && access.container !== undefined
+  if (canRunEtcdctlInPod) return [buildDeployedEtcdCheck(access, deployedEtcd.replicas)]
+  return buildLocalEtcdChecks(access, controlPlane.replicas)
+}
+
+function buildDeployedEtcdCheck(access: EtcdAccess, memberCount: number): RunbookBlock {
+  return runbookBlock.command(
+    [
+      etcdctl(access, 'member list', etcdTableOption),
+      etcdctl(access, 'endpoint status', ['--cluster'], etcdTableOption),
+      etcdctl(access, 'endpoint health', ['--cluster']),
+    ],
+    t`Every endpoint is healthy, ${memberCount} of ${memberCount} members are started, and exactly one is the leader. A missing member has lost its data or cannot reach the others on port 2380.`,
+  )
+}
+
+/** Returns the checks of embedded or external etcd, which run on the user's machine. */
+function buildLocalEtcdChecks(access: EtcdAccess, controlPlaneReplicas: number): readonly RunbookBlock[] {
+  // Embedded etcd has one member in each replica of the control plane. The size of an external etcd is
+  // unknown.
+  const isExternal = access.ref === null
+  const expectedResult = isExternal
+    ? t`The endpoint is healthy; all members are started and none is a learner.`
+    : t`The endpoint is healthy; ${controlPlaneReplicas} members are started and none is a learner.`
+  const queryScript = runWithEtcdConnection(
+    access,
+    localEtcdctl(access, 'endpoint health'),
+    localEtcdctl(access, 'member list', etcdTableOption),
+  )
   return [
     runbookBlock.text(
       t`Query etcd from your machine, with an etcdctl of the same minor version as the server.`,
     ),
     ...askForEtcdCertificates(access),
-    runbookBlock.command(
-      runWithEtcdConnection(
-        access,
-        access.ref,
-        localEtcdctl(access, 'endpoint health'),
-        localEtcdctl(access, 'member list', tableOutput),
-      ),
-      // An external etcd has no StatefulSet (`ref`), so the number of its members is unknown.
-      access.ref === null
-        ? t`The endpoint is healthy; all members are started and none is a learner.`
-        : t`The endpoint is healthy; ${controlPlane.replicas} members are started and none is a learner.`,
-    ),
+    runbookBlock.command(queryScript, expectedResult),
   ]
 }
 
-function buildDisruptionBudgetChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  const budgets = facts.rendered.ofKind('PodDisruptionBudget').map(readObjectName)
-  if (budgets.length === 0) return []
+function buildDisruptionBudgetChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const budgetNames = context.rendered.ofKind('PodDisruptionBudget').map(readObjectName)
+  if (budgetNames.length === 0) return []
   return [
     runbookBlock.command(
-      kubectl(facts, 'get', ...budgets.map((name) => `pdb/${name}`)),
+      kubectl(context, 'get', ...budgetNames.map((name) => `pdb/${name}`)),
       t`ALLOWED DISRUPTIONS should be at least 1 while all pods are ready. 0 blocks every drain.`,
     ),
   ]
-}
-
-export const writeVerifySection: SectionWriter = (facts) => {
-  const { controlPlane, deployedEtcd } = facts
-  return {
-    id: 'verify',
-    title: t`Verify`,
-    blocks: [
-      ...(isReleaseKnownToHelm(facts)
-        ? [
-            runbookBlock.command(
-              buildReleaseHelmCommand(facts, 'status'),
-              t`STATUS should be "deployed". pending-install or pending-upgrade: a Helm run was interrupted.`,
-            ),
-          ]
-        : []),
-      ...(deployedEtcd ? buildPodChecks(facts, deployedEtcd, describeEtcdPods(deployedEtcd)) : []),
-      ...buildPodChecks(facts, controlPlane, describeControlPlanePods(controlPlane)),
-      ...buildClaimChecks(facts),
-      ...buildLeaderChecks(facts),
-      ...buildEtcdChecks(facts),
-      ...buildDisruptionBudgetChecks(facts),
-    ],
-  }
 }

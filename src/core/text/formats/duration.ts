@@ -1,6 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { parseSuccess, parseFailure, type Parsed } from './numbers.ts'
 
+// Parses durations in the format of Go's `time.ParseDuration`.
+
 const secondsPerUnit: Readonly<Record<string, number>> = {
   ns: 1e-9,
   us: 1e-6,
@@ -15,28 +17,44 @@ const secondsPerUnit: Readonly<Record<string, number>> = {
 /** Go stores a duration as 64-bit nanoseconds. */
 const maxSeconds = 2 ** 63 / 1e9
 
-const numberWithUnit = /(\d+\.?\d*|\.\d+)([^\d.]+)/y
+/** Matches `1m` and then `30s` in `1m30s`. The flag `y` allows no other text between the matches. */
+const amountWithUnitPattern = /(?<amount>\d+\.?\d*|\.\d+)(?<unit>[^\d.]+)/gy
+
+/** Matches `15` or `1.5`. */
+const plainNumberPattern = /^\d+(\.\d*)?$/
 
 /** Parses a Go duration, such as `15s`, `1m30s` or `1.5h`, into seconds. Only `0` needs no unit. */
 export function parseDuration(text: string): Parsed<number> {
-  const sign = text.startsWith('-') ? -1 : 1
-  const body = text.replace(/^[+-]/, '')
-  if (body === '') return parseFailure(t`Enter a duration, such as 15s or 1m30s.`)
-  if (body === '0') return parseSuccess(0)
-  if (/^\d+(\.\d*)?$/.test(body))
+  const unsignedText = text.replace(/^[+-]/, '')
+  if (unsignedText === '') return parseFailure(t`Enter a duration, such as 15s or 1m30s.`)
+  if (unsignedText === '0') return parseSuccess(0)
+  if (plainNumberPattern.test(unsignedText)) {
     return parseFailure(t`A duration needs a unit: ${text}s, ${text}m or ${text}h.`)
-  let totalSeconds = 0
-  numberWithUnit.lastIndex = 0
-  for (let offset = 0; offset < body.length; offset = numberWithUnit.lastIndex) {
-    const match = numberWithUnit.exec(body)
-    if (!match)
-      return parseFailure(t`A duration consists only of numbers with units, such as 15s, 1m30s or 1.5h.`)
-    const unit = match[2] ?? ''
-    const factor = Object.hasOwn(secondsPerUnit, unit) ? secondsPerUnit[unit] : undefined
-    if (factor === undefined) return parseFailure(t`"${unit}" is not a valid unit; use h, m, s or ms.`)
-    totalSeconds += Number(match[1]) * factor
   }
-  // A signed integer reaches one further below zero than above it. `|| 0` turns -0 into 0.
-  const fits = totalSeconds < maxSeconds || (sign < 0 && totalSeconds === maxSeconds)
-  return fits ? parseSuccess(sign * totalSeconds || 0) : parseFailure(t`This duration is too long.`)
+  const parsedSum = sumSeconds(unsignedText)
+  if (!parsedSum.ok) return parsedSum
+
+  const seconds = text.startsWith('-') ? -parsedSum.value : parsedSum.value
+  // A signed integer reaches one further below zero than above it.
+  const fitsInt64 = -maxSeconds <= seconds && seconds < maxSeconds
+  if (!fitsInt64) return parseFailure(t`This duration is too long.`)
+  // `|| 0` turns -0 into 0.
+  return parseSuccess(seconds || 0)
+}
+
+/** Adds up the parts of a duration without a sign: 90 for `1m30s`. */
+function sumSeconds(text: string): Parsed<number> {
+  let totalSeconds = 0
+  let matchedLength = 0
+  for (const match of text.matchAll(amountWithUnitPattern)) {
+    const { amount, unit = '' } = match.groups ?? {}
+    const unitSeconds = Object.hasOwn(secondsPerUnit, unit) ? secondsPerUnit[unit] : undefined
+    if (unitSeconds === undefined) return parseFailure(t`"${unit}" is not a valid unit; use h, m, s or ms.`)
+    totalSeconds += Number(amount) * unitSeconds
+    matchedLength += match[0].length
+  }
+  if (matchedLength < text.length) {
+    return parseFailure(t`A duration consists only of numbers with units, such as 15s, 1m30s or 1.5h.`)
+  }
+  return parseSuccess(totalSeconds)
 }

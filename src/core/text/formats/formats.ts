@@ -11,99 +11,17 @@ import {
 import { parseSuccess, parseFailure, type Parsed, parseNatural, parsePositive } from './numbers.ts'
 import { parseIntOrPercent, parseQuantity } from './quantity.ts'
 
-// Lists the validators for text fields by format name, and implements those for container images. Each
-// returns the parsed value or a sentence for the user.
+// Lists the parsers for text fields by format name, and implements those for container images. Each returns
+// the parsed value or a sentence for the user. The grammar of image names is that of Docker's registry (the
+// project `distribution`, reference/regexp.go).
 
-const hostPattern = /^(?:\[[0-9A-Fa-f:]+\]|[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*)$/
-
-/**
- * Parses a registry host with an optional port, `registry.example.com:5000`, by the grammar of the
- * distribution project.
- */
-function parseRegistryHost(text: string): Parsed<string> {
-  if (text === '') return parseFailure(t`Enter a registry, such as registry.example.com.`)
-  if (text.includes('://')) return parseFailure(t`Omit the scheme: a registry is only a host.`)
-  // Splits off the port. A colon inside the brackets of an IPv6 address does not count.
-  const [, name = text, port] = /^(.*?)(?::([^:\]]*))?$/.exec(text) ?? []
-  if (port !== undefined) {
-    const parsed = parsePort(port)
-    if (!parsed.ok) return parseFailure(t`The part after the colon must be a port. ${parsed.reason}`)
-  }
-  if (!hostPattern.test(name))
-    return parseFailure(t`A host can contain only letters, digits and hyphens between dots.`)
-  if (name.split('.').some((part) => /^-|-$/.test(part)))
-    return parseFailure(t`Each part of a host must start and end with a letter or digit.`)
-  return parseSuccess(text)
-}
-
-/**
- * Parses an image name without tag, with or without a registry: `loft-sh/vcluster-pro`,
- * `ghcr.io/loft-sh/vcluster-pro`. By the grammar of the distribution project (reference/regexp.go), in which
- * a first part with a dot, a colon or a capital letter is a host.
- */
-function parseImageRepository(text: string): Parsed<string> {
-  if (text === '') return parseFailure(t`Enter an image, such as loft-sh/vcluster-pro.`)
-  if (text.length > 255)
-    return parseFailure(t`An image name can have at most 255 characters; this one has ${text.length}.`)
-  if (text.includes('://')) return parseFailure(t`Omit the scheme.`)
-  if (text.includes('@')) return parseFailure(t`Enter the image without digest.`)
-  const slash = text.indexOf('/')
-  const first = slash < 0 ? '' : text.slice(0, slash)
-  const isHost = first === 'localhost' || /[.:A-Z[]/.test(first)
-  const registry = isHost ? parseRegistryHost(first) : null
-  if (registry && !registry.ok) return registry
-  const path = parseImagePath(isHost ? text.slice(slash + 1) : text)
-  return path.ok ? parseSuccess(text) : path
-}
-
-/** Parses the parts of an image name after the registry. */
-function parseImagePath(text: string): Parsed<string> {
-  if (text.includes(':')) return parseFailure(t`Enter the image without tag; the tag has its own field.`)
-  if (/[A-Z]/.test(text)) return parseFailure(t`An image name cannot contain capital letters.`)
-  const parts = text.split('/')
-  if (parts.includes('')) return parseFailure(t`An image name cannot have an empty part between slashes.`)
-  if (!parts.every((part) => /^[a-z0-9]+(?:(?:\.|__?|-+)[a-z0-9]+)*$/.test(part)))
-    return parseFailure(
-      t`Each part of an image name can contain lowercase letters and digits, separated by single dots, underscores or hyphens.`,
-    )
-  return parseSuccess(text)
-}
-
-/**
- * Parses the prefix of an image name: a registry host and, for mirrors and projects, a path,
- * `registry.example.com/mirror`. The charts append a slash, so it must not end with one.
- */
-function parseImageRegistry(text: string): Parsed<string> {
-  if (text.endsWith('/') && !text.endsWith('//')) return parseFailure(t`Remove the slash at the end.`)
-  const hasScheme = text.includes('://')
-  // A text with a scheme is passed on whole, so that the host's parser reports the scheme.
-  const slash = hasScheme ? -1 : text.indexOf('/')
-  const host = parseRegistryHost(slash < 0 ? text : text.slice(0, slash))
-  if (!host.ok) return host
-  const path = slash < 0 ? null : parseImagePath(text.slice(slash + 1))
-  return path && !path.ok ? path : { ok: true, value: text }
-}
-
-/** Parses an image tag by the grammar of the distribution project (reference/regexp.go). */
-function parseImageTag(text: string): Parsed<string> {
-  if (hasDigest(text)) return parseSuccess(text)
-  if (text === '') return parseFailure(t`Enter a tag, such as 1.2.3.`)
-  if (text.length > 128)
-    return parseFailure(t`A tag can have at most 128 characters; this one has ${text.length}.`)
-  if (/[:@/]/.test(text)) return parseFailure(t`Enter only the tag, without the name of the image.`)
-  if (!/^[A-Za-z0-9_.-]*$/.test(text))
-    return parseFailure(t`A tag can contain only letters, digits, underscores, dots and hyphens.`)
-  if (/^[.-]/.test(text)) return parseFailure(t`A tag must start with a letter, digit or underscore.`)
-  return parseSuccess(text)
-}
-
-/** Validators by format name. Each receives the text as typed. */
+/** Each parser receives the text as typed. */
 export const formatValidators = {
   'dns-1035-label': parseDns1035Label,
   'dns-label': parseDnsLabel,
   'dns-subdomain': parseDnsSubdomain,
   'go-duration': parseDuration,
-  'image-registry': parseImageRegistry,
+  'image-registry': parseRegistryWithPath,
   'image-repository': parseImageRepository,
   'image-tag': parseImageTag,
   'int-or-percent': parseIntOrPercent,
@@ -112,11 +30,115 @@ export const formatValidators = {
   natural: parseNatural,
   port: parsePort,
   positive: parsePositive,
+  // The wrapper hides the second parameter of `parseQuantity`, which has its options.
   quantity: (text: string) => parseQuantity(text),
   'registry-host': parseRegistryHost,
 } satisfies Readonly<Record<string, (text: string) => Parsed<unknown>>>
 
 export type FormatName = keyof typeof formatValidators
 
+const maxImageNameLength = 255
+const maxTagLength = 128
+
+/**
+ * Splits `example.com:5000` or `[::1]:5000` at its port, if it has one. A colon inside the brackets does not
+ * count.
+ */
+const hostAndPortPattern = /^(?<host>.*?)(?::(?<port>[^:\]]*))?$/
+/** Matches an IPv6 address in brackets, or a name such as `registry.example.com`. */
+const hostPattern = /^(?:\[[0-9A-Fa-f:]+\]|[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*)$/
+/** Matches what only a host can contain: a dot, a colon, a capital letter, or the `[` of an IPv6 address. */
+const hostOnlyCharacterPattern = /[.:A-Z[]/
+/** Matches a part of an image name between slashes, such as `loft-sh` or `my_app.v2`. */
+const pathPartPattern = /^[a-z0-9]+(?:(?:\.|__?|-+)[a-z0-9]+)*$/
+/** Matches `v1@sha256:` with 64 hexadecimal digits. */
+const tagWithDigestPattern = /^\w[\w.-]{0,127}@sha256:[\da-f]{64}$/
+
+/** Parses a registry host with an optional port: `registry.example.com:5000`. */
+function parseRegistryHost(text: string): Parsed<string> {
+  if (text === '') return parseFailure(t`Enter a registry, such as registry.example.com.`)
+  if (text.includes('://')) return parseFailure(t`Omit the scheme: a registry is only a host.`)
+  const { host = text, port } = hostAndPortPattern.exec(text)?.groups ?? {}
+  if (port !== undefined) {
+    const parsedPort = parsePort(port)
+    if (!parsedPort.ok) return parseFailure(t`The part after the colon must be a port. ${parsedPort.reason}`)
+  }
+  if (!hostPattern.test(host)) {
+    return parseFailure(t`A host can contain only letters, digits and hyphens between dots.`)
+  }
+  const hasOuterHyphen = host.split('.').some((part) => part.startsWith('-') || part.endsWith('-'))
+  if (hasOuterHyphen) return parseFailure(t`Each part of a host must start and end with a letter or digit.`)
+  return parseSuccess(text)
+}
+
+/**
+ * Parses an image name without tag, with or without a registry: `loft-sh/vcluster-pro`,
+ * `ghcr.io/loft-sh/vcluster-pro`.
+ */
+function parseImageRepository(text: string): Parsed<string> {
+  if (text === '') return parseFailure(t`Enter an image, such as loft-sh/vcluster-pro.`)
+  if (text.length > maxImageNameLength) {
+    return parseFailure(t`An image name can have at most 255 characters; this one has ${text.length}.`)
+  }
+  if (text.includes('://')) return parseFailure(t`Omit the scheme.`)
+  if (text.includes('@')) return parseFailure(t`Enter the image without digest.`)
+  const slashIndex = text.indexOf('/')
+  const textBeforeSlash = slashIndex < 0 ? '' : text.slice(0, slashIndex)
+  const startsWithHost = textBeforeSlash === 'localhost' || hostOnlyCharacterPattern.test(textBeforeSlash)
+  return startsWithHost ? parseHostAndPath(text) : parseImagePath(text)
+}
+
+/** Parses a text that has a slash, with a registry host before the first one. */
+function parseHostAndPath(text: string): Parsed<string> {
+  const slashIndex = text.indexOf('/')
+  const parsedHost = parseRegistryHost(text.slice(0, slashIndex))
+  if (!parsedHost.ok) return parsedHost
+  const parsedPath = parseImagePath(text.slice(slashIndex + 1))
+  return parsedPath.ok ? parseSuccess(text) : parsedPath
+}
+
+/** Parses the parts of an image name after the registry. */
+function parseImagePath(text: string): Parsed<string> {
+  if (text.includes(':')) return parseFailure(t`Enter the image without tag; the tag has its own field.`)
+  if (/[A-Z]/.test(text)) return parseFailure(t`An image name cannot contain capital letters.`)
+  const parts = text.split('/')
+  if (parts.includes('')) return parseFailure(t`An image name cannot have an empty part between slashes.`)
+  if (!parts.every((part) => pathPartPattern.test(part))) {
+    return parseFailure(
+      t`Each part of an image name can contain lowercase letters and digits, separated by single dots, underscores or hyphens.`,
+    )
+  }
+  return parseSuccess(text)
+}
+
+/**
+ * Parses the prefix of an image name: a registry host and, for mirrors and projects, a path,
+ * `registry.example.com/mirror`. The charts append a slash, so it must not end with one.
+ */
+function parseRegistryWithPath(text: string): Parsed<string> {
+  // A double slash, as in `https://`, gets a more fitting message below.
+  const endsWithSingleSlash = text.endsWith('/') && !text.endsWith('//')
+  if (endsWithSingleSlash) return parseFailure(t`Remove the slash at the end.`)
+  // The slashes of a scheme start no path. `parseRegistryHost` reports the scheme.
+  const hasPath = text.includes('/') && !text.includes('://')
+  return hasPath ? parseHostAndPath(text) : parseRegistryHost(text)
+}
+
+function parseImageTag(text: string): Parsed<string> {
+  if (hasDigest(text)) return parseSuccess(text)
+  if (text === '') return parseFailure(t`Enter a tag, such as 1.2.3.`)
+  if (text.length > maxTagLength) {
+    return parseFailure(t`A tag can have at most 128 characters; this one has ${text.length}.`)
+  }
+  if (/[:@/]/.test(text)) return parseFailure(t`Enter only the tag, without the name of the image.`)
+  if (!/^[A-Za-z0-9_.-]*$/.test(text)) {
+    return parseFailure(t`A tag can contain only letters, digits, underscores, dots and hyphens.`)
+  }
+  if (/^[.-]/.test(text)) return parseFailure(t`A tag must start with a letter, digit or underscore.`)
+  return parseSuccess(text)
+}
+
 /** Checks whether a tag is pinned, as in `v1@sha256:…`. The registry is then asked only for the digest. */
-export const hasDigest = (tag: string): boolean => /^\w[\w.-]{0,127}@sha256:[\da-f]{64}$/.test(tag)
+export function hasDigest(tag: string): boolean {
+  return tagWithDigestPattern.test(tag)
+}

@@ -6,12 +6,13 @@ import { type Workload, readAsWorkload } from '../../../cluster/topology/workloa
 import {
   type PrintedCommand,
   buildShellCommand,
-  wordWithShellVariables,
   markAsReadFile,
   redirectToFile,
   concatShellWords,
   markAsWrittenFile,
+  type CommandPart,
 } from '../../../text/shell/command.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import { buildShellAssertion, buildFailFastSubshell, shellCode } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { RunbookContext } from '../runbook-context.ts'
@@ -27,6 +28,13 @@ import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
 
+/** The commands that read the backups. They run inside a copy of the CronJob's container. */
+interface BackupReaderCommands {
+  readonly listBackupsCommand: CommandPart
+  /** Prints the backup whose name the user has put into `$BACKUP`. */
+  readonly printBackupCommand: CommandPart
+}
+
 /** Returns the rendered CronJob that backs up deployed etcd. */
 export const findBackupCronJob = ({ rendered }: RunbookContext): Workload | undefined =>
   rendered
@@ -35,105 +43,142 @@ export const findBackupCronJob = ({ rendered }: RunbookContext): Workload | unde
     .find(({ podLabels }) => podLabels['app'] === backupAppLabel)
 
 /** Returns commands that show whether scheduled backups work; empty if there is no backup job. */
-export function buildScheduledBackupChecks(facts: RunbookContext): readonly RunbookBlock[] {
-  const job = findBackupCronJob(facts)
-  if (!job) return []
+export function buildScheduledBackupChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const cronJob = findBackupCronJob(context)
+  if (!cronJob) return []
   const columns = 'custom-columns=STARTED:.status.lastScheduleTime,SUCCEEDED:.status.lastSuccessfulTime'
   return [
     runbookBlock.introduction(t`A CronJob takes backups by itself. To see whether the last one worked:`),
     runbookBlock.command(
-      kubectl(facts, 'get', `cronjob/${job.name}`, ['--output', columns]),
+      kubectl(context, 'get', `cronjob/${cronJob.name}`, ['--output', columns]),
       t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${backupAppLabel}.`,
     ),
     runbookBlock.introduction(t`To run it now:`),
-    runbookBlock.command(buildBackupTrialCommands(facts.config.release)),
+    runbookBlock.command(buildBackupTrialCommands(context.config.release)),
     runbookBlock.text(t`For a backup on your own machine, continue below.`),
   ]
 }
 
 /**
- * Starts a temporary pod `name`, runs `commands`, and deletes the pod. It is a copy of the job's pod without
- * the init containers and Secret volumes, so it can read the backups even if etcd is down.
+ * Returns the instructions to list the scheduled backups, and to download one for the restore; empty if there
+ * is no backup job.
  */
-function runInReaderPod(
-  facts: RunbookContext,
-  job: Workload,
-  name: string,
-  ...commands: readonly PrintedCommand[]
-) {
-  const { initContainers: _, ...pod } = job.podSpec
-  const [container = {}] = job.containers
-  const spec = {
-    ...pod,
-    terminationGracePeriodSeconds: 1,
-    containers: [{ ...container, command: ['sleep', '600'] }],
-    volumes: read.objectList(pod, ['volumes']).filter((volume) => !('secret' in volume)),
+export function buildScheduledBackupDownload(context: RunbookContext): readonly RunbookBlock[] {
+  const cronJob = findBackupCronJob(context)
+  const backupSettings = findBackupJob(context.view.effective)
+  if (!cronJob || !backupSettings) return []
+
+  const isS3 = backupSettings.storage === 's3'
+  const { listBackupsCommand, printBackupCommand } = isS3
+    ? buildS3ReaderCommands(backupSettings.bucket, context.config.release.namespace)
+    : buildVolumeReaderCommands()
+  const listScript = buildFailFastSubshell(...buildReaderPodCommands(context, cronJob, [listBackupsCommand]))
+  const blocks = [
+    runbookBlock.introduction(
+      t`To restore a scheduled backup, list them first. Their names have the time in UTC:`,
+    ),
+    runbookBlock.command(listScript),
+    buildBackupNamePrompt(),
+    buildDownloadBlock(context, cronJob, printBackupCommand),
+  ]
+  if (isS3) {
+    blocks.push(
+      runbookBlock.text(
+        t`If the job may only write to the bucket, download the file with a role that may read it.`,
+      ),
+    )
   }
-  const overrides = JSON.stringify({ metadata: { labels: job.podLabels }, spec })
-  const removePod = kubectl(facts, 'delete', `pod/${name}`, ['--ignore-not-found'])
+  return blocks
+}
+
+function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupReaderCommands {
+  const image = 'rclone'
+  const bucketPath = bucketUrl.replace(/^s3:\/\//, '').replace(/\/$/, '')
+  // `:s3:BUCKET/PATH/` is how rclone names a folder in S3.
+  const folder = `:s3:${bucketPath}/${namespace}/`
+  return {
+    listBackupsCommand: buildImageCommand(image, 'rclone', 'lsf', folder),
+    printBackupCommand: buildImageCommand(
+      image,
+      'rclone',
+      'cat',
+      concatShellWords(folder, backupToRestoreVariable),
+    ),
+  }
+}
+
+function buildVolumeReaderCommands(): BackupReaderCommands {
+  const image = 'busybox'
+  const folder = '/backups'
+  return {
+    listBackupsCommand: buildImageCommand(image, 'ls', folder),
+    printBackupCommand: buildImageCommand(
+      image,
+      'cat',
+      concatShellWords(`${folder}/`, backupToRestoreVariable),
+    ),
+  }
+}
+
+/**
+ * Builds the block that downloads a backup into a temporary file, and gives it its name if it is not empty.
+ */
+function buildDownloadBlock(
+  context: RunbookContext,
+  cronJob: Workload,
+  printBackupCommand: CommandPart,
+): RunbookBlock {
+  const temporaryFile = getWorkFilePath('download')
+  const downloadScript = runWithWorkFolder(
+    ...buildReaderPodCommands(context, cronJob, [printBackupCommand, redirectToFile(temporaryFile)]),
+    buildShellAssertion(
+      shellCode`test -s ${temporaryFile}`,
+      'the download is empty. Check the name of the backup.',
+    ),
+    buildShellCommand('chmod', '600', temporaryFile),
+    buildShellCommand('mv', markAsReadFile(temporaryFile), markAsWrittenFile(backupToRestoreVariable)),
+  )
+  return runbookBlock.titledCommand(
+    t`Download the scheduled backup`,
+    downloadScript,
+    t`The file is now in the current directory. The restore verifies it.`,
+  )
+}
+
+/** Builds commands that start a temporary pod, call `kubectl exec` on it with `execArgs`, and delete it. */
+function buildReaderPodCommands(
+  context: RunbookContext,
+  cronJob: Workload,
+  execArgs: readonly CommandPart[],
+): readonly PrintedCommand[] {
+  const podName = `${cronJob.name}-reader`
+  const podRef = `pod/${podName}`
+  const [container = {}] = cronJob.containers
+  const image = read.string(container, ['image'])
+  const overrides = JSON.stringify({
+    metadata: { labels: cronJob.podLabels },
+    spec: buildReaderPodSpec(cronJob.podSpec, container),
+  })
+  const deletePodCommand = kubectl(context, 'delete', podRef, ['--ignore-not-found'])
   return [
-    removePod,
-    kubectl(facts, 'run', name, ['--image', read.string(container, ['image'])], ['--overrides', overrides]),
-    kubectl(facts, 'wait', `pod/${name}`, ['--for', 'condition=Ready'], ['--timeout', '5m']),
-    ...commands,
-    removePod,
+    deletePodCommand,
+    kubectl(context, 'run', podName, ['--image', image], ['--overrides', overrides]),
+    kubectl(context, 'wait', podRef, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+    kubectl(context, 'exec', podRef, ...execArgs),
+    deletePodCommand,
   ]
 }
 
 /**
- * Returns the instructions to list the scheduled backups, and to download one for the restore; empty without
- * them.
+ * Copies the CronJob's pod without its init containers and Secret volumes, so that the copy can read the
+ * backups even if etcd is down.
  */
-export function buildScheduledBackupDownload(facts: RunbookContext): readonly RunbookBlock[] {
-  const [job, settings] = [findBackupCronJob(facts), findBackupJob(facts.view.effective)]
-  if (!job || !settings) return []
-  const name = `${job.name}-reader`
-  const isS3 = settings.storage === 's3'
-  // `:s3:BUCKET/PATH` is how rclone names a folder in S3. Otherwise, the backups are on a volume.
-  const bucket = settings.bucket.replace(/^s3:\/\//, '').replace(/\/$/, '')
-  const folder = isS3 ? `:s3:${bucket}/${facts.config.release.namespace}` : '/backups'
-  const file = concatShellWords(`${folder}/`, wordWithShellVariables('$BACKUP'))
-  const listBackups = isS3
-    ? buildImageCommand('rclone', 'rclone', 'lsf', `${folder}/`)
-    : buildImageCommand('busybox', 'ls', folder)
-  const printFile = isS3
-    ? buildImageCommand('rclone', 'rclone', 'cat', file)
-    : buildImageCommand('busybox', 'cat', file)
-  const download = getWorkFilePath('download')
-  return [
-    runbookBlock.introduction(
-      t`To restore a scheduled backup, list them first. Their names have the time in UTC:`,
-    ),
-    runbookBlock.command(
-      buildFailFastSubshell(
-        ...runInReaderPod(facts, job, name, kubectl(facts, 'exec', `pod/${name}`, listBackups)),
-      ),
-    ),
-    buildBackupNamePrompt(),
-    runbookBlock.titledCommand(
-      t`Download the scheduled backup`,
-      runWithWorkFolder(
-        ...runInReaderPod(
-          facts,
-          job,
-          name,
-          kubectl(facts, 'exec', `pod/${name}`, printFile, redirectToFile(download)),
-        ),
-        buildShellAssertion(
-          shellCode`test -s ${download}`,
-          'the download is empty. Check the name of the backup.',
-        ),
-        buildShellCommand('chmod', '600', download),
-        buildShellCommand('mv', markAsReadFile(download), markAsWrittenFile(backupToRestoreVariable)),
-      ),
-      t`The file is now in the current directory. The restore verifies it.`,
-    ),
-    ...(isS3
-      ? [
-          runbookBlock.text(
-            t`If the job may only write to the bucket, download the file with a role that may read it.`,
-          ),
-        ]
-      : []),
-  ]
+function buildReaderPodSpec(jobPodSpec: JsonObject, container: JsonObject): JsonObject {
+  const { initContainers: _, ...podSpec } = jobPodSpec
+  return {
+    ...podSpec,
+    terminationGracePeriodSeconds: 1,
+    containers: [{ ...container, command: ['sleep', '600'] }],
+    volumes: read.objectList(podSpec, ['volumes']).filter((volume) => !('secret' in volume)),
+  }
 }

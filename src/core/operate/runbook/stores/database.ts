@@ -31,25 +31,27 @@ import {
 } from './procedure.ts'
 
 // The runbook's commands to back up and restore a virtual cluster whose backing store is an external
-// PostgreSQL or MySQL database. The "work folder" is a temporary folder of one procedure, and `chosenBackup`
-// is the shell variable with the backup to restore.
+// PostgreSQL or MySQL database. Each script keeps its intermediate files in a temporary work folder.
 
 /** The commands for one kind of database server. */
-interface Engine {
-  /** The file extension of a backup. */
-  readonly ending: string
-  /** Writes the file `dump` in the work folder. */
-  readonly dump: (database: Database) => readonly PrintedCommand[]
-  /** Fails for a truncated or corrupted file. */
-  readonly verify: (file: ShellWord) => readonly PrintedCommand[]
-  /** The SQL of the chosen backup, after `verify`: a file, or a command that prints it. */
-  readonly content: ShellWord | PrintedCommand
-  readonly load: (database: Database) => PrintedCommand
+interface EngineCommands {
+  readonly fileExtension: string
+  /** Builds commands that write `dumpFile`. */
+  readonly buildDumpCommands: (database: Database) => readonly PrintedCommand[]
+  /** Builds commands that fail for a truncated or corrupted file. */
+  readonly buildVerifyCommands: (file: ShellWord) => readonly PrintedCommand[]
+  /**
+   * Where the plain SQL of the backup to restore is once it is verified: a file, or a command that prints it.
+   */
+  readonly backupSqlSource: ShellWord | PrintedCommand
+  readonly buildLoadCommand: (database: Database) => PrintedCommand
 }
+
+const dataSourcePath = ['controlPlane', 'backingStore', 'database', 'external', 'dataSource']
 
 const dumpFile = getWorkFilePath('dump')
 const sqlFile = getWorkFilePath('dump.sql')
-const user = wordWithShellVariables('$DB_USER')
+const userVariable = wordWithShellVariables('$DB_USER')
 
 const buildServerOptions = ({ host, port }: Database): readonly ShellOption[] => [
   ['--host', host],
@@ -58,21 +60,21 @@ const buildServerOptions = ({ host, port }: Database): readonly ShellOption[] =>
 
 const buildPostgresOptions = (database: Database): readonly ShellOption[] => [
   ...buildServerOptions(database),
-  ['--username', user],
+  ['--username', userVariable],
   ['--dbname', database.name],
 ]
 
 const buildMysqlOptions = (database: Database): readonly ShellOption[] => [
   ...buildServerOptions(database),
-  ['--user', user],
+  ['--user', userVariable],
   ['--password'],
 ]
 
 /** Sources: documentation of PostgreSQL and MySQL. `npm run test:rehearsal` runs these commands. */
-const engines: Readonly<Record<Database['engine'], Engine>> = {
+const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
   postgres: {
-    ending: '.dump',
-    dump: (database) => [
+    fileExtension: '.dump',
+    buildDumpCommands: (database) => [
       buildShellCommand(
         'pg_dump',
         ...buildPostgresOptions(database),
@@ -82,9 +84,15 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
     ],
     // Converts the whole dump and discards the output, because `--list` would read only the start of the
     // file.
-    verify: (file) => [buildShellCommand('pg_restore', ['--file', '/dev/null'], markAsReadFile(file))],
-    content: buildShellCommand('pg_restore', ['--file', '-'], markAsReadFile(backupToRestoreVariable)),
-    load: (database) =>
+    buildVerifyCommands: (file) => [
+      buildShellCommand('pg_restore', ['--file', '/dev/null'], markAsReadFile(file)),
+    ],
+    backupSqlSource: buildShellCommand(
+      'pg_restore',
+      ['--file', '-'],
+      markAsReadFile(backupToRestoreVariable),
+    ),
+    buildLoadCommand: (database) =>
       buildShellCommand(
         'pg_restore',
         ['--single-transaction'],
@@ -95,9 +103,9 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
       ),
   },
   mysql: {
-    ending: '.sql.gz',
+    fileExtension: '.sql.gz',
     // The dump is compressed because gzip adds a checksum, which plain SQL lacks.
-    dump: (database) => [
+    buildDumpCommands: (database) => [
       buildShellCommand(
         'mysqldump',
         ...buildMysqlOptions(database),
@@ -109,7 +117,7 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
       buildShellCommand('gzip', redirectFromFile(sqlFile), redirectToFile(dumpFile)),
     ],
     // With -f, gzip passes on a dump that is not compressed.
-    verify: (file) => [
+    buildVerifyCommands: (file) => [
       buildShellCommand('gzip -dcf', redirectFromFile(file), redirectToFile(sqlFile)),
       buildShellAssertion(
         pipeCommands(
@@ -119,24 +127,18 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
         'the dump is incomplete.',
       ),
     ],
-    content: sqlFile,
-    load: (database) =>
+    backupSqlSource: sqlFile,
+    buildLoadCommand: (database) =>
       buildShellCommand('mysql', ...buildMysqlOptions(database), database.name, redirectFromFile(sqlFile)),
   },
 }
 
 function findDatabase({ view }: RunbookContext): Database | null {
-  const value = getAtPath(view.effective, [
-    'controlPlane',
-    'backingStore',
-    'database',
-    'external',
-    'dataSource',
-  ])
-  return typeof value === 'string' ? parseDatabaseAddress(value) : null
+  const dataSource = getAtPath(view.effective, dataSourcePath)
+  return typeof dataSource === 'string' ? parseDatabaseAddress(dataSource) : null
 }
 
-const askForUser = (): RunbookBlock =>
+const buildUserPrompt = (): RunbookBlock =>
   runbookBlock.command(
     declarePlaceholderVariable('DB_USER', 'USER'),
     t`Replace USER, and continue on a machine that can reach the database server. Its tools ask for the password.`,
@@ -149,37 +151,37 @@ const explainUnknownDatabase = (): RunbookBlock =>
 
 /** Backs up and restores an external database with its own tools. */
 export const databaseProcedures: BackupProcedures = {
-  backUp(facts, extraCommands) {
-    const database = findDatabase(facts)
+  backUp(context, saveValuesCommands) {
+    const database = findDatabase(context)
     if (!database) return [explainUnknownDatabase()]
-    const engine = engines[database.engine]
+    const engine = commandsByEngine[database.engine]
     const commands = [
-      ...engine.dump(database),
-      ...engine.verify(dumpFile),
-      ...buildRenameToBackupCommands(facts, dumpFile, engine.ending),
+      ...engine.buildDumpCommands(database),
+      ...engine.buildVerifyCommands(dumpFile),
+      ...buildRenameToBackupCommands(context, dumpFile, engine.fileExtension),
     ]
     return [
-      askForUser(),
+      buildUserPrompt(),
       runbookBlock.titledCommand(
         t`Save and verify a dump of the database`,
-        runWithWorkFolder(...commands, ...extraCommands),
+        runWithWorkFolder(...commands, ...saveValuesCommands),
         formatBackupSafetyNote(),
       ),
     ]
   },
-  restore(facts) {
-    const database = findDatabase(facts)
-    if (!database) return buildManualRestoreBlocks(facts, explainUnknownDatabase())
-    const { verify, content, load } = engines[database.engine]
+  restore(context) {
+    const database = findDatabase(context)
+    if (!database) return buildManualRestoreBlocks(context, explainUnknownDatabase())
+    const engine = commandsByEngine[database.engine]
     const commands = [
-      ...verify(backupToRestoreVariable),
-      requireNonEmptyBackup(content),
-      ...buildStopControlPlaneForRestore(facts),
-      load(database),
-      ...buildStartControlPlaneAfterRestore(facts),
+      ...engine.buildVerifyCommands(backupToRestoreVariable),
+      requireNonEmptyBackup(engine.backupSqlSource),
+      ...buildStopControlPlaneForRestore(context),
+      engine.buildLoadCommand(database),
+      ...buildStartControlPlaneAfterRestore(context),
     ]
     return [
-      askForUser(),
+      buildUserPrompt(),
       buildBackupNamePrompt(),
       runbookBlock.titledCommand(
         t`Replace the database with the dump`,

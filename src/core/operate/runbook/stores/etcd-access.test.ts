@@ -3,7 +3,7 @@ import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.
 import { type PrintedCommand, changesCluster } from '../../../text/shell/command.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { setAtPath } from '../../../text/values/tree.ts'
-import { findEtcdAccess, etcdctl, getDefaultEtcdAccess } from './etcd-access.ts'
+import { type EtcdAccess, findEtcdAccess, etcdctl, getDefaultEtcdAccess } from './etcd-access.ts'
 import { factsOf, shop, storePrograms } from './stand-ins.fixture.ts'
 
 const [embedded, deployed] = [getDefaultEtcdAccess(shop, true), getDefaultEtcdAccess(shop, false)]
@@ -11,7 +11,7 @@ const callsOf = ({ text }: PrintedCommand): string =>
   scratchMachine({}, storePrograms).run(text).calls.join('\n')
 
 test('the usual access to deployed etcd is that of the chart', async () => {
-  expect(findEtcdAccess(await factsOf('deployed etcd'))).toMatchObject({ ...deployed, hasOwnImage: false })
+  expect(findEtcdAccess(await factsOf('deployed etcd'))).toMatchObject({ ...deployed, hasOwnImage: false } satisfies EtcdAccess)
 })
 
 test('embedded etcd is reached through the pods of the control plane, if there are any', async () => {
@@ -24,7 +24,7 @@ test('embedded etcd is reached through the pods of the control plane, if there a
         }),
       ),
     )
-  expect(await withReplicas(1)).toMatchObject({ ...embedded, ref: 'statefulset/shop' })
+  expect(await withReplicas(1)).toMatchObject({ ...embedded, ref: 'statefulset/shop' } satisfies EtcdAccess)
   expect([await withReplicas(0), findEtcdAccess(await factsOf({}))]).toEqual([null, null])
 })
 
@@ -45,13 +45,13 @@ test.each([
   ['through a port of the given member', embedded, 'pod/a', ['port-forward pod/a']],
   [
     'outside an image of the user',
-    { ...deployed, hasOwnImage: true },
+    { ...deployed, hasOwnImage: true } satisfies EtcdAccess,
     null,
     ['port-forward statefulset/shop-etcd'],
   ],
-  ['directly for an external etcd', { ...deployed, ref: null }, null, null],
+  ['directly for an external etcd', { ...deployed, ref: null } satisfies EtcdAccess, null, null],
 ])('etcdctl runs %s', (_, etcd, member, way) => {
-  const health = etcdctl(etcd, member, 'endpoint health')
+  const health = etcdctl(member ? { ...etcd, memberPodRef: member } : etcd, 'endpoint health')
   const calls = callsOf(health)
   expect(calls.match(/(?:exec|port-forward) \S+/g)).toEqual(way)
   expect(calls).toMatch(/^etcdctl endpoint health --endpoints=https:..127.0.0.1:2379 --cacert=\S+ca.crt /m)
@@ -61,7 +61,6 @@ test.each([
 test('the endpoints of the caller replace the usual one', () => {
   const status = etcdctl(
     embedded,
-    null,
     'endpoint status',
     ['--write-out', 'table'],
     ['--endpoints', 'https://other'],

@@ -24,159 +24,176 @@ import { buildImageCommand, listImagePrograms } from '../../../chart/facts/image
 // Builds etcdctl commands for the etcd of a virtual cluster, whether it is embedded in the control plane,
 // deployed by the chart, or external.
 
-/** The three files that a client needs for TLS: the CA certificate, its own certificate, and its key. */
-type TlsFiles<Item> = readonly [authority: Item, certificate: Item, key: Item]
+/** One item, such as a file path, for each of the three files that a client needs for TLS. */
+interface TlsFiles<Item> {
+  readonly authority: Item
+  readonly certificate: Item
+  readonly privateKey: Item
+}
 
 /** An etcd, and how commands reach it. */
 export interface EtcdAccess extends CommandTarget {
-  /** The StatefulSet of its members, for which kubectl picks a ready pod; null for an external etcd. */
+  /** `statefulset/NAME`; null for an external etcd. */
   readonly ref: string | null
+  /**
+   * `pod/NAME` of the member that commands talk to. Without it, kubectl picks a ready pod of the StatefulSet.
+   */
+  readonly memberPodRef?: ShellWord
   readonly endpoint: string
-  /** Where the client certificates are; null if only the user has them. */
+  /** The Secrets with the TLS files; null if only the user has these files. */
   readonly secrets: TlsFiles<SecretKey> | null
-  /** The container of deployed etcd, and the certificates in it. Other pods have no etcdctl. */
+  /**
+   * The container of deployed etcd, and the paths of the TLS files in it. It is not set for embedded or
+   * external etcd.
+   */
   readonly container?: { readonly name: string; readonly files: TlsFiles<string> }
-  /** Its image is the user's own, and may lack etcdctl. */
+  /** The image of deployed etcd is not one that is known to contain etcdctl. */
   readonly hasOwnImage?: boolean
 }
 
-const formatLoopbackUrl = (port: string): string => `https://127.0.0.1:${port}`
+type EtcdctlArgs = readonly (ShellWord | ShellOption)[]
 
-/**
- * Returns the access to embedded or deployed etcd as every chart has it by default. The client certificate of
- * embedded etcd is that of vCluster's debug shell.
- * Sources: loft-sh/vcluster pkg/util/debugshell/embedded_etcd.go@v0.36.1,
- * pkg/certs/constants.go@v0.20.6,v0.36.1.
- */
-export function getDefaultEtcdAccess({ config, context }: CommandTarget, isEmbedded: boolean): EtcdAccess {
-  const { name } = config.release
-  const client = isEmbedded ? 'etcd-healthcheck-client' : 'etcd-server'
-  const mapCertificates = <Item>(convert: (key: string) => Item): TlsFiles<Item> => [
-    convert('etcd-ca.crt'),
-    convert(`${client}.crt`),
-    convert(`${client}.key`),
-  ]
-  return {
-    config,
-    context,
-    ref: isEmbedded ? `statefulset/${name}` : `statefulset/${name}-etcd`,
-    endpoint: formatLoopbackUrl('2379'),
-    secrets: mapCertificates((key) => ({ secret: `${name}-certs`, key })),
-    ...(!isEmbedded && {
-      container: { name: 'etcd', files: mapCertificates((key) => `/run/config/pki/${key}`) },
-    }),
-  }
-}
-
-function findCertificateSecrets(
-  workload: NamedWorkload,
-  files: TlsFiles<string>,
-): TlsFiles<SecretKey> | null {
-  const [authority, certificate, key] = files.map((file) => findSecretOfFile(workload, file))
-  return authority && certificate && key ? [authority, certificate, key] : null
+/** The names of the TLS files on the user's machine. */
+const localFileNames: TlsFiles<string> = {
+  authority: 'ca.crt',
+  certificate: 'client.crt',
+  privateKey: 'client.key',
 }
 
 /**
  * Returns the access to the etcd of a configuration; null if there is no etcd, or no pod to reach it through.
  */
-export function findEtcdAccess(facts: RunbookContext): EtcdAccess | null {
-  const { topology, controlPlane, deployedEtcd, config, context, view } = facts
+export function findEtcdAccess(context: RunbookContext): EtcdAccess | null {
+  const { topology, controlPlane, deployedEtcd } = context
   if (topology.store === 'embedded-etcd') {
-    const isEmbedded = true
-    return controlPlane.pods.length > 0 ? getDefaultEtcdAccess(facts, isEmbedded) : null
+    return controlPlane.pods.length > 0 ? getEmbeddedEtcdAccess(context) : null
   }
-  if (topology.store === 'external-etcd') {
-    const section = read.object(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
-    const file = (field: string): string => read.scalarAsString(section, ['tls', field])
-    const endpoint = `https://${read.scalarAsString(section, ['endpoint']).replace(/^https:\/\//, '')}`
-    const secrets = findCertificateSecrets(controlPlane, [file('caFile'), file('certFile'), file('keyFile')])
-    return { config, context, ref: null, endpoint, secrets }
-  }
-  return deployedEtcd && deployedEtcd.pods.length > 0 ? getDeployedEtcdAccess(facts, deployedEtcd) : null
+  if (topology.store === 'external-etcd') return getExternalEtcdAccess(context)
+  if (!deployedEtcd || deployedEtcd.pods.length === 0) return null
+  return getDeployedEtcdAccess(context, deployedEtcd)
 }
 
-export function getDeployedEtcdAccess(facts: RunbookContext, etcd: NamedWorkload): EtcdAccess {
-  const file = (flag: string): string => readContainerArgument(etcd.container, flag)
-  const files = [file('trusted-ca-file'), file('cert-file'), file('key-file')] as const
+/** Reads the access to deployed etcd from its rendered StatefulSet. */
+export function getDeployedEtcdAccess(
+  runbookContext: RunbookContext,
+  etcdWorkload: NamedWorkload,
+): EtcdAccess {
+  const { container } = etcdWorkload
+  const filePaths = {
+    authority: readContainerArgument(container, 'trusted-ca-file'),
+    certificate: readContainerArgument(container, 'cert-file'),
+    privateKey: readContainerArgument(container, 'key-file'),
+  }
+  const knownPrograms = listImagePrograms(read.scalarAsString(container, ['image'])) ?? []
   return {
-    config: facts.config,
-    context: facts.context,
-    ref: etcd.kindAndName,
-    endpoint: formatLoopbackUrl(findEtcdClientPort(facts)),
-    secrets: findCertificateSecrets(etcd, files),
-    container: { name: etcd.containerName, files },
-    hasOwnImage: !listImagePrograms(read.scalarAsString(etcd.container, ['image']))?.includes('etcdctl'),
+    config: runbookContext.config,
+    context: runbookContext.context,
+    ref: etcdWorkload.kindAndName,
+    endpoint: formatLoopbackUrl(findEtcdClientPort(runbookContext)),
+    secrets: findTlsSecrets(etcdWorkload, filePaths),
+    container: { name: etcdWorkload.containerName, files: filePaths },
+    hasOwnImage: !knownPrograms.includes('etcdctl'),
   }
 }
-
-/** The client certificates on the reader's machine. */
-const certificateFiles = ['ca.crt', 'client.crt', 'client.key'] as const
-
-/** Asks for the certificates if no Secret has them. */
-export const askForEtcdCertificates = ({ secrets }: EtcdAccess): readonly RunbookBlock[] =>
-  secrets
-    ? []
-    : [
-        runbookBlock.text(
-          t`Put the CA, the client certificate and its key into the current directory as ${certificateFiles.join(', ')}.`,
-        ),
-      ]
-
-/** Returns the endpoint and TLS options of etcdctl. The endpoint is left out if `parts` already names one. */
-function buildConnectionOptions(
-  { endpoint }: EtcdAccess,
-  parts: readonly (ShellWord | ShellOption)[],
-  files: readonly ShellWord[],
-) {
-  const hasEndpointsOption = parts.some((part) => Array.isArray(part) && part[0] === '--endpoints')
-  const options = ['--cacert', '--cert', '--key'].map((name, index): ShellOption => [
-    name,
-    files[index] ?? '',
-  ])
-  return hasEndpointsOption ? options : [['--endpoints', endpoint] as const, ...options]
-}
-
-/** Runs etcdctl on the reader's machine. Pass the command to `runWithEtcdConnection`. */
-export const localEtcdctl = (
-  etcd: EtcdAccess,
-  verb: string,
-  ...parts: readonly (ShellWord | ShellOption)[]
-): PrintedCommand =>
-  buildShellCommand(
-    `etcdctl ${verb}`,
-    ...parts,
-    ...buildConnectionOptions(
-      etcd,
-      parts,
-      etcd.secrets ? certificateFiles.map(getWorkFilePath) : certificateFiles.map(markAsReadFile),
-    ),
-  )
 
 /**
- * Wraps commands so that they run with a temporary folder, the certificates in it, and a port forwarded to
- * `forwardTarget`, if that is set. All of these are removed afterwards.
+ * Returns the access to embedded or deployed etcd as every chart has it by default. Source: loft-sh/vcluster
+ * pkg/certs/constants.go@v0.20.6,v0.36.1.
+ */
+export function getDefaultEtcdAccess(target: CommandTarget, isEmbedded: boolean): EtcdAccess {
+  if (isEmbedded) return getEmbeddedEtcdAccess(target)
+  const { name } = target.config.release
+  const fileNames = getChartFileNames('etcd-server')
+  return {
+    config: target.config,
+    context: target.context,
+    ref: `statefulset/${name}-etcd`,
+    endpoint: formatLoopbackUrl('2379'),
+    secrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
+    container: { name: 'etcd', files: mapTlsFiles(fileNames, (fileName) => `/run/config/pki/${fileName}`) },
+  }
+}
+
+/**
+ * Uses the same client certificate as vCluster's debug shell. Source: loft-sh/vcluster
+ * pkg/util/debugshell/embedded_etcd.go@v0.36.1.
+ */
+function getEmbeddedEtcdAccess(target: CommandTarget): EtcdAccess {
+  const { name } = target.config.release
+  const fileNames = getChartFileNames('etcd-healthcheck-client')
+  return {
+    config: target.config,
+    context: target.context,
+    ref: `statefulset/${name}`,
+    endpoint: formatLoopbackUrl('2379'),
+    secrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
+  }
+}
+
+function getExternalEtcdAccess({
+  config,
+  context: kubeContext,
+  view,
+  controlPlane,
+}: RunbookContext): EtcdAccess {
+  const settings = read.object(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
+  const address = read.scalarAsString(settings, ['endpoint']).replace(/^https:\/\//, '')
+  const secrets = findTlsSecrets(controlPlane, {
+    authority: read.scalarAsString(settings, ['tls', 'caFile']),
+    certificate: read.scalarAsString(settings, ['tls', 'certFile']),
+    privateKey: read.scalarAsString(settings, ['tls', 'keyFile']),
+  })
+  return { config, context: kubeContext, ref: null, endpoint: `https://${address}`, secrets }
+}
+
+/**
+ * Builds a complete etcdctl command. It runs in a pod of deployed etcd if the image has etcdctl, and
+ * otherwise on the user's machine.
+ */
+export function etcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs): PrintedCommand {
+  const { container } = access
+  const canRunInPod = container !== undefined && !access.hasOwnImage
+  if (!canRunInPod || access.ref === null)
+    return runWithEtcdConnection(access, localEtcdctl(access, verb, ...args))
+
+  const image = 'etcd'
+  const connectionOptions = buildConnectionOptions(access, args, container.files)
+  const commandInPod = buildImageCommand(image, 'etcdctl', ...verb.split(' '), ...args, ...connectionOptions)
+  return kubectl(
+    access,
+    'exec',
+    access.memberPodRef ?? access.ref,
+    ['--container', container.name],
+    commandInPod,
+  )
+}
+
+/** Builds an etcdctl command for the user's machine. It works only inside `wrapWithEtcdConnection`. */
+export function localEtcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs): PrintedCommand {
+  // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
+  const filePaths = mapTlsFiles(localFileNames, access.secrets ? getWorkFilePath : markAsReadFile)
+  return buildShellCommand(`etcdctl ${verb}`, ...args, ...buildConnectionOptions(access, args, filePaths))
+}
+
+/**
+ * Wraps commands in a script that downloads the TLS files into a temporary work folder, and forwards a port
+ * to etcd unless it is external. The script cleans up both at its end.
  */
 export function runWithEtcdConnection(
-  etcd: EtcdAccess,
-  forwardTarget: ShellWord | null,
+  access: EtcdAccess,
   ...commands: readonly PrintedCommand[]
 ): PrintedCommand {
-  const fetchCertificates = (etcd.secrets ?? []).map(({ secret, key }, index) =>
-    kubectl(
-      etcd,
-      'get',
-      `secret/${secret}`,
-      ['--output', `go-template={{index .data ${JSON.stringify(key)}|base64decode}}`],
-      redirectToFile(getWorkFilePath(certificateFiles[index] ?? '')),
-    ),
-  )
-  if (forwardTarget === null) return runWithWorkFolder(...fetchCertificates, ...commands)
-  const port = etcd.endpoint.split(':').at(-1) ?? ''
+  const downloadCommands = buildTlsDownloadCommands(access)
+  const forwardTarget = access.memberPodRef ?? access.ref
+  if (forwardTarget === null) return runWithWorkFolder(...downloadCommands, ...commands)
+
+  const port = access.endpoint.split(':').at(-1) ?? ''
+  const forwardCommand = kubectl(access, 'port-forward', forwardTarget, port, ['--address', '127.0.0.1'])
   return buildFailFastSubshell(
     createWorkFolder,
-    shellCode`${kubectl(etcd, 'port-forward', forwardTarget, port, ['--address', '127.0.0.1'])} &`,
+    shellCode`${forwardCommand} &`,
     buildExitTrap(removeWorkFolder, shellCode`kill $!`),
-    ...fetchCertificates,
+    ...downloadCommands,
     // `$!` is the port-forward, and `kill -0` fails if it has ended. If the port was taken, another etcd
     // might answer.
     shellCode`sleep 3; kill -0 $!`,
@@ -184,30 +201,74 @@ export function runWithEtcdConnection(
   )
 }
 
-/**
- * Runs etcdctl once: in a member whose image has it, else on the reader's machine. `member` is `pod/NAME`; by
- * default, a ready one.
- */
-export function etcdctl(
-  etcd: EtcdAccess,
-  member: ShellWord | null,
-  verb: string,
-  ...parts: readonly (ShellWord | ShellOption)[]
-): PrintedCommand {
-  const { container, ref } = etcd
-  if (!container || etcd.hasOwnImage || ref === null)
-    return runWithEtcdConnection(etcd, member ?? ref, localEtcdctl(etcd, verb, ...parts))
-  return kubectl(
-    etcd,
-    'exec',
-    member ?? ref,
-    ['--container', container.name],
-    buildImageCommand(
-      'etcd',
-      'etcdctl',
-      ...verb.split(' '),
-      ...parts,
-      ...buildConnectionOptions(etcd, parts, container.files),
+/** Asks the user for the TLS files; empty if Secrets have them. */
+export function askForEtcdCertificates(access: EtcdAccess): readonly RunbookBlock[] {
+  if (access.secrets) return []
+  const fileNames = Object.values(localFileNames).join(', ')
+  return [
+    runbookBlock.text(
+      t`Put the CA, the client certificate and its key into the current directory as ${fileNames}.`,
     ),
+  ]
+}
+
+function buildTlsDownloadCommands(access: EtcdAccess): readonly PrintedCommand[] {
+  if (!access.secrets) return []
+  const buildDownload = ({ secret, key }: SecretKey, fileName: string): PrintedCommand =>
+    kubectl(
+      access,
+      'get',
+      `secret/${secret}`,
+      ['--output', `go-template={{index .data ${JSON.stringify(key)}|base64decode}}`],
+      redirectToFile(getWorkFilePath(fileName)),
+    )
+  return [
+    buildDownload(access.secrets.authority, localFileNames.authority),
+    buildDownload(access.secrets.certificate, localFileNames.certificate),
+    buildDownload(access.secrets.privateKey, localFileNames.privateKey),
+  ]
+}
+
+/** Returns the endpoint and TLS options of etcdctl. The endpoint is left out if `args` already names one. */
+function buildConnectionOptions(
+  access: EtcdAccess,
+  args: EtcdctlArgs,
+  filePaths: TlsFiles<ShellWord>,
+): readonly ShellOption[] {
+  const tlsOptions: readonly ShellOption[] = [
+    ['--cacert', filePaths.authority],
+    ['--cert', filePaths.certificate],
+    ['--key', filePaths.privateKey],
+  ]
+  const hasEndpointsOption = args.some((arg) => Array.isArray(arg) && arg[0] === '--endpoints')
+  return hasEndpointsOption ? tlsOptions : [['--endpoints', access.endpoint], ...tlsOptions]
+}
+
+/** Finds the Secrets from which a workload mounts the TLS files; null unless all three come from a Secret. */
+function findTlsSecrets(workload: NamedWorkload, filePaths: TlsFiles<string>): TlsFiles<SecretKey> | null {
+  const { authority, certificate, privateKey } = mapTlsFiles(filePaths, (filePath) =>
+    findSecretOfFile(workload, filePath),
   )
+  return authority && certificate && privateKey ? { authority, certificate, privateKey } : null
+}
+
+function getChartFileNames(clientName: string): TlsFiles<string> {
+  return { authority: 'etcd-ca.crt', certificate: `${clientName}.crt`, privateKey: `${clientName}.key` }
+}
+
+function mapTlsFiles<Result>(files: TlsFiles<string>, convert: (file: string) => Result): TlsFiles<Result> {
+  return {
+    authority: convert(files.authority),
+    certificate: convert(files.certificate),
+    privateKey: convert(files.privateKey),
+  }
+}
+
+function formatLoopbackUrl(port: string): string {
+  return `https://127.0.0.1:${port}`
+}
+
+/** Makes commands talk to the member in the given pod. For null, kubectl keeps choosing any ready member. */
+export function selectEtcdMember(access: EtcdAccess, podName: string | null): EtcdAccess {
+  return podName ? { ...access, memberPodRef: `pod/${podName}` } : access
 }

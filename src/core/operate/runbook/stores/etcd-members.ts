@@ -4,7 +4,6 @@ import {
   buildShellCommand,
   wordWithShellVariables,
   concatShellWords,
-  type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
@@ -14,116 +13,146 @@ import {
   shellCode,
 } from '../../../text/shell/compose.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
-import { type EtcdAccess, etcdctl } from './etcd-access.ts'
+import { type EtcdAccess, etcdctl, selectEtcdMember } from './etcd-access.ts'
 import { buildEtcdBackupBlocks } from './etcd.ts'
 import { buildWaitForRolloutCommand } from './procedure.ts'
 
-// The commands that repair or back up a single etcd member. The shell variable `$member` has the name of its
-// pod.
+// The commands that replace or back up a single etcd member. The user sets the shell variables in capitals,
+// and the scripts set those in lowercase.
 
-const pod = wordWithShellVariables('pod/$member')
+/** The pods that matter when a member is replaced. Each is null if it is not known. */
+interface MemberPodNames {
+  readonly brokenPod: string | null
+  readonly healthyPod: string | null
+}
 
-const deleteMemberData = (etcd: EtcdAccess): readonly PrintedCommand[] => [
-  kubectl(
-    etcd,
-    'delete',
-    wordWithShellVariables('pvc/data-$member'),
-    ['--ignore-not-found'],
-    ['--wait', 'false'],
-  ),
-  kubectl(etcd, 'delete', pod, ['--ignore-not-found']),
-  kubectl(etcd, 'wait', pod, ['--for', 'create'], ['--timeout', '5m']),
-  kubectl(etcd, 'wait', pod, ['--for', 'condition=Ready'], ['--timeout', '10m']),
-]
+/** The script that replaces a member keeps the name of the broken pod in `$member`. */
+const brokenPodName = wordWithShellVariables('$member')
+const brokenPodRef = wordWithShellVariables('pod/$member')
+const brokenClaimRef = wordWithShellVariables('pvc/data-$member')
 
 /**
- * Patches the StatefulSet so that a new member joins the existing cluster, or undoes that patch. The chart
- * starts every member with `--initial-cluster-state=new`, with which an empty one takes its old ID and never
- * joins. A later flag wins, and `OnDelete` keeps the healthy members from restarting. The chart sets neither
- * field, so Helm finds no conflict afterwards.
+ * Returns the instructions that replace a broken member with an empty one, which copies the data from the
+ * others. For embedded etcd, deleting the data is enough, because vCluster adds the member by itself (its
+ * manual, "Recover a single replica").
  */
-function patchJoinMode(etcd: EtcdAccess, container: string, mode: 'on' | 'off'): PrintedCommand {
-  const isOn = mode === 'on'
-  const containers = [{ name: container, args: isOn ? ['--initial-cluster-state=existing'] : null }]
-  const updateStrategy = isOn ? { type: 'OnDelete', rollingUpdate: null } : null
-  const patch = JSON.stringify({ spec: { updateStrategy, template: { spec: { containers } } } })
-  return kubectl(etcd, 'patch', etcd.ref ?? '', ['--patch', patch])
+export function buildReplaceMemberBlocks(
+  access: EtcdAccess,
+  { brokenPod, healthyPod }: MemberPodNames,
+): readonly RunbookBlock[] {
+  const blocks: RunbookBlock[] = []
+  if (brokenPod === null) {
+    blocks.push(
+      runbookBlock.command(
+        declarePlaceholderVariable('BROKEN', 'POD'),
+        t`Replace POD with the pod of the broken member.`,
+      ),
+    )
+  }
+  const { container } = access
+  const isDeployedEtcd = container !== undefined
+  if (!isDeployedEtcd)
+    blocks.push(runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`))
+
+  const replaceCommands = isDeployedEtcd
+    ? buildRejoinCommands(selectEtcdMember(access, healthyPod), container.name)
+    : buildDeleteDataCommands(access)
+  const replaceScript = buildFailFastSubshell(
+    assignShellVariable('member', brokenPod ?? wordWithShellVariables('$BROKEN')),
+    kubectl(access, 'get', brokenPodRef),
+    ...replaceCommands,
+  )
+  blocks.push(
+    runbookBlock.command(
+      replaceScript,
+      t`This deletes the volume of that member only. After an error, remove the cause and run the block again.`,
+    ),
+  )
+  return blocks
 }
 
 /**
- * Removes a member of deployed etcd, and adds it again without data. etcd itself refuses a removal that would
- * cost the quorum. `npm run test:rehearsal` runs these commands.
+ * Returns the instructions to back up the member that the user chooses, for members that have different data.
  */
-function buildRejoinCommands(
-  etcd: EtcdAccess,
-  container: string,
-  healthyPod: ShellWord | null,
-): readonly PrintedCommand[] {
-  const { name, namespace } = etcd.config.release
-  const member = wordWithShellVariables('$member')
-  const peerUrl = concatShellWords('https://', member, `.${name}-etcd-headless.${namespace}:2380`)
-  // A line of `member list` has the form `ID, started, NAME, https://POD.…`. sed prints the ID in the line of
-  // `$member`.
-  const findId = pipeCommands(
+export function buildMemberBackupBlocks(access: EtcdAccess): readonly RunbookBlock[] {
+  return [
+    runbookBlock.command(
+      declarePlaceholderVariable('MEMBER', 'POD'),
+      t`Replace POD with the pod of that member.`,
+    ),
+    ...buildEtcdBackupBlocks({ ...access, memberPodRef: wordWithShellVariables('pod/$MEMBER') }),
+  ]
+}
+
+/**
+ * Builds commands that remove the broken member from deployed etcd, and add it again without data.
+ * `npm run test:rehearsal` runs these commands.
+ */
+function buildRejoinCommands(access: EtcdAccess, containerName: string): readonly PrintedCommand[] {
+  const { name, namespace } = access.config.release
+  const peerUrl = concatShellWords('https://', brokenPodName, `.${name}-etcd-headless.${namespace}:2380`)
+  // Deployed etcd always has a StatefulSet. Only an external etcd has none.
+  const statefulSetRef = access.ref ?? ''
+  const { joinPatch, undoPatch } = buildJoinPatches(containerName)
+  return [
+    etcdctl(access, 'endpoint health'),
+    ...buildRemoveMemberCommands(access),
+    etcdctl(access, 'member add', brokenPodName, ['--peer-urls', peerUrl]),
+    kubectl(access, 'patch', statefulSetRef, ['--patch', joinPatch]),
+    ...buildDeleteDataCommands(access),
+    kubectl(access, 'patch', statefulSetRef, ['--patch', undoPatch]),
+    buildWaitForRolloutCommand(access, { kindAndName: statefulSetRef }),
+    etcdctl(access, 'endpoint health', ['--cluster']),
+  ]
+}
+
+/**
+ * Builds commands that remove the broken member from the member list, if it is still there. etcd itself
+ * refuses a removal that would cost the quorum.
+ */
+function buildRemoveMemberCommands(access: EtcdAccess): readonly PrintedCommand[] {
+  // A line of `member list` looks like `8e9e05c5, started, NAME, https://POD.…`. In the line whose URL has
+  // the broken pod, sed deletes everything from the first comma, and prints what is left: the ID.
+  const printIdCommand = pipeCommands(
     shellCode`echo "$members"`,
     buildShellCommand('sed -n', wordWithShellVariables('s|,.*//$member[.].*||p')),
   )
+  const removeCommand = etcdctl(access, 'member remove', wordWithShellVariables('$id'))
   return [
-    etcdctl(etcd, healthyPod, 'endpoint health'),
-    assignShellVariable('members', etcdctl(etcd, healthyPod, 'member list')),
-    assignShellVariable('id', findId),
-    shellCode`test -z "$id" || ${etcdctl(etcd, healthyPod, 'member remove', wordWithShellVariables('$id'))}`,
-    etcdctl(etcd, healthyPod, 'member add', member, ['--peer-urls', peerUrl]),
-    patchJoinMode(etcd, container, 'on'),
-    ...deleteMemberData(etcd),
-    patchJoinMode(etcd, container, 'off'),
-    buildWaitForRolloutCommand(etcd, { kindAndName: etcd.ref ?? '' }),
-    etcdctl(etcd, healthyPod, 'endpoint health', ['--cluster']),
+    assignShellVariable('members', etcdctl(access, 'member list')),
+    assignShellVariable('id', printIdCommand),
+    shellCode`test -z "$id" || ${removeCommand}`,
   ]
 }
 
 /**
- * Replaces a member with an empty one, which copies the data from the others. vCluster adds a member of
- * embedded etcd by itself (its manual, "Recover a single replica").
- * @param brokenPod the name of its pod; null if the reader must find it
- * @param healthyPod the name of a pod that is known to work
+ * Builds the patch of the StatefulSet that lets an empty member join the existing cluster, and the patch that
+ * undoes it.
+ *
+ * The chart starts etcd with `--initial-cluster-state=new`. With that flag, an empty member would take its
+ * old ID and never join. The patch therefore adds the flag again with `existing`, and the later flag wins.
+ * The strategy `OnDelete` keeps the healthy members from restarting because of the patch.
+ *
+ * The chart sets neither `args` nor `updateStrategy`, so Helm finds no conflict afterwards.
  */
-export function buildReplaceMemberBlocks(
-  etcd: EtcdAccess,
-  brokenPod: string | null,
-  healthyPod: string | null,
-): readonly RunbookBlock[] {
-  const { container } = etcd
-  // Only deployed etcd has a container of its own.
-  const commands = container
-    ? buildRejoinCommands(etcd, container.name, healthyPod ? `pod/${healthyPod}` : null)
-    : deleteMemberData(etcd)
-  return [
-    ...(brokenPod === null
-      ? [
-          runbookBlock.command(
-            declarePlaceholderVariable('BROKEN', 'POD'),
-            t`Replace POD with the pod of the broken member.`,
-          ),
-        ]
-      : []),
-    ...(container ? [] : [runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`)]),
-    runbookBlock.command(
-      buildFailFastSubshell(
-        assignShellVariable('member', brokenPod ?? wordWithShellVariables('$BROKEN')),
-        kubectl(etcd, 'get', pod),
-        ...commands,
-      ),
-      t`This deletes the volume of that member only. After an error, remove the cause and run the block again.`,
-    ),
-  ]
+function buildJoinPatches(containerName: string): { joinPatch: string; undoPatch: string } {
+  const formatPatch = (updateStrategy: object | null, args: readonly string[] | null): string =>
+    JSON.stringify({
+      spec: { updateStrategy, template: { spec: { containers: [{ name: containerName, args }] } } },
+    })
+  return {
+    joinPatch: formatPatch({ type: 'OnDelete', rollingUpdate: null }, ['--initial-cluster-state=existing']),
+    // In a patch, null removes a field.
+    undoPatch: formatPatch(null, null),
+  }
 }
 
-/** Backs up the member that the reader chooses, because the members have different data. */
-export const buildMemberBackupBlocks = (etcd: EtcdAccess): readonly RunbookBlock[] => [
-  runbookBlock.command(
-    declarePlaceholderVariable('MEMBER', 'POD'),
-    t`Replace POD with the pod of that member.`,
-  ),
-  ...buildEtcdBackupBlocks(etcd, wordWithShellVariables('pod/$MEMBER')),
-]
+/** Builds commands that delete the broken pod with its volume, and wait for the new pod. */
+function buildDeleteDataCommands(access: EtcdAccess): readonly PrintedCommand[] {
+  return [
+    kubectl(access, 'delete', brokenClaimRef, ['--ignore-not-found'], ['--wait', 'false']),
+    kubectl(access, 'delete', brokenPodRef, ['--ignore-not-found']),
+    kubectl(access, 'wait', brokenPodRef, ['--for', 'create'], ['--timeout', '5m']),
+    kubectl(access, 'wait', brokenPodRef, ['--for', 'condition=Ready'], ['--timeout', '10m']),
+  ]
+}

@@ -46,6 +46,11 @@ test('the backup of one member only reads from the cluster', () => {
 })
 
 test.each([true, false])('the reader waits for vCluster to remove a member; embedded: %s', (isEmbedded) => {
-  const words = wordsIn(buildReplaceMemberBlocks(getDefaultEtcdAccess(shop, isEmbedded), 'shop-1', null))
+  const words = wordsIn(
+    buildReplaceMemberBlocks(getDefaultEtcdAccess(shop, isEmbedded), {
+      brokenPod: 'shop-1',
+      healthyPod: null,
+    }),
+  )
   expect(words.includes('10 minutes')).toBe(isEmbedded)
 })

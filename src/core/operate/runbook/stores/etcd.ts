@@ -42,155 +42,190 @@ import {
 } from './procedure.ts'
 import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 
-// The runbook's commands to back up and restore deployed or external etcd with etcdctl and etcdutl.
+// The runbook's commands to back up and restore deployed or external etcd with etcdctl and etcdutl. Each
+// script keeps its intermediate files in a temporary work folder.
 
-/** Lets kubectl choose the etcd member. */
-const anyReadyMember = null
+/** Where the members of deployed etcd keep their data. */
+interface MemberStorage {
+  readonly claimTemplateName: string
+  /** The path at which etcd's container mounts the claim. */
+  readonly dataFolder: string
+}
 
-const snapshotFile = getWorkFilePath('snapshot')
+/** A restore loops over the pods of etcd, with the name of the current pod in `$member`. */
+const podNameVariable = wordWithShellVariables('$member')
 
-const buildTrialRestore = (file: ShellWord): PrintedCommand =>
-  buildShellCommand('etcdutl snapshot restore', markAsReadFile(file), [
-    '--data-dir',
-    markAsWrittenFile(getWorkFilePath('trial')),
-  ])
+/** Matches the version in an image such as `etcd:3.5.21-0`. */
+const etcdVersionPattern = /:v?3\.(?<minor>\d+)\.(?<patch>\d+)/
 
 /**
- * Saves a snapshot of one member, which also works without a quorum. A trial restore verifies its SHA-256,
- * because `snapshot status` accepts a corrupted file.
- * @param member `pod/NAME`; null for any ready member
+ * Runs with the data folder as `$0`. etcd keeps its data in a subfolder called `member`: the script renames
+ * the old one, which a new volume lacks, and moves the restored one into its place.
  */
-export const buildEtcdBackupBlocks = (
-  etcd: EtcdAccess,
-  member: ShellWord | null,
-  extraCommands: readonly PrintedCommand[] = [],
-): readonly RunbookBlock[] => [
-  runbookBlock.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
-  ...askForEtcdCertificates(etcd),
-  runbookBlock.titledCommand(
-    t`Save and verify a snapshot of etcd`,
-    runWithEtcdConnection(
-      etcd,
-      member ?? etcd.ref,
-      // Without a member that answers, `snapshot save` would wait for its whole timeout.
-      localEtcdctl(etcd, 'endpoint status'),
-      localEtcdctl(etcd, 'snapshot save', markAsWrittenFile(snapshotFile), ['--command-timeout', '5m']),
-      buildTrialRestore(snapshotFile),
-      ...buildRenameToBackupCommands(etcd, snapshotFile, '.db'),
-      ...extraCommands,
-    ),
-    formatBackupSafetyNote(),
-  ),
-]
+const swapDataScript =
+  'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
 
-/** The shell variable with the pod name in the loops of a restore. */
-const member = wordWithShellVariables('$member')
+/** Backs up and restores deployed or external etcd with its own tools. */
+export const etcdProcedures: BackupProcedures = {
+  backUp(context, saveValuesCommands) {
+    const access = findEtcdAccess(context)
+    return access ? buildEtcdBackupBlocks(access, saveValuesCommands) : []
+  },
+  restore(context) {
+    if (context.topology.store === 'deployed-etcd') return buildDeployedRestoreBlocks(context)
+    const instructions = runbookBlock.text(t`Restore your etcd cluster from the backup, with its own tools.`)
+    const backupChecks = [
+      buildTrialRestore(backupToRestoreVariable),
+      requireNonEmptyBackup(backupToRestoreVariable),
+    ]
+    return buildManualRestoreBlocks(context, instructions, backupChecks)
+  },
+}
+
+/** Returns the instructions to save a snapshot of one member, which also works without a quorum. */
+export function buildEtcdBackupBlocks(
+  access: EtcdAccess,
+  saveValuesCommands: readonly PrintedCommand[] = [],
+): readonly RunbookBlock[] {
+  const snapshotFile = getWorkFilePath('snapshot')
+  const backupScript = runWithEtcdConnection(
+    access,
+    // Without a member that answers, `snapshot save` would wait for its whole timeout.
+    localEtcdctl(access, 'endpoint status'),
+    localEtcdctl(access, 'snapshot save', markAsWrittenFile(snapshotFile), ['--command-timeout', '5m']),
+    buildTrialRestore(snapshotFile),
+    ...buildRenameToBackupCommands(access, snapshotFile, '.db'),
+    ...saveValuesCommands,
+  )
+  return [
+    runbookBlock.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
+    ...askForEtcdCertificates(access),
+    runbookBlock.titledCommand(t`Save and verify a snapshot of etcd`, backupScript, formatBackupSafetyNote()),
+  ]
+}
+
+/**
+ * Builds a restore into the work folder, which verifies the SHA-256 of a snapshot. `snapshot status` would
+ * accept a corrupted file.
+ */
+function buildTrialRestore(snapshotFile: ShellWord): PrintedCommand {
+  const trialFolder = markAsWrittenFile(getWorkFilePath('trial'))
+  return buildShellCommand('etcdutl snapshot restore', markAsReadFile(snapshotFile), [
+    '--data-dir',
+    trialFolder,
+  ])
+}
+
+/**
+ * Returns the instructions that restore all members of deployed etcd from one snapshot; empty if they have no
+ * claims. Source: etcd documentation, "Disaster recovery" of 3.5 and 3.6. `npm run test:rehearsal` runs these
+ * commands.
+ */
+function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const etcdWorkload = context.deployedEtcd
+  if (!etcdWorkload) return []
+  const storage = findMemberStorage(etcdWorkload)
+  // The runbook context lists at most 20 pods of a workload.
+  const { pods, replicas } = etcdWorkload
+  const areAllPodsListed = pods.length > 0 && pods.length >= replicas
+  if (!storage || !areAllPodsListed) return []
+
+  const restoreScript = runWithWorkFolder(
+    // Nothing is stopped until the backup has passed both checks: unpacking proves that it is intact, but not
+    // that it has data.
+    buildLoopOverWords('member', pods, buildUnpackCommand(etcdWorkload)),
+    requireNonEmptyBackup(backupToRestoreVariable),
+    ...buildStopControlPlaneForRestore(context),
+    ...buildStopWorkloadCommands(context, etcdWorkload),
+    ...buildCopyToVolumeCommands(context, etcdWorkload, storage),
+    ...buildStartWorkloadCommands(context, etcdWorkload),
+    etcdctl(getDeployedEtcdAccess(context, etcdWorkload), 'endpoint health', ['--cluster']),
+    ...buildStartControlPlaneAfterRestore(context),
+  )
+  return [
+    buildBackupNamePrompt(),
+    runbookBlock.titledCommand(
+      t`Stop etcd, replace its data with the snapshot, and start it`,
+      restoreScript,
+      `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
+    ),
+  ]
+}
+
+/** Returns null unless each member has a claim of its own. */
+function findMemberStorage(etcdWorkload: NamedWorkload): MemberStorage | null {
+  const dataFolder = readContainerArgument(etcdWorkload.container, 'data-dir')
+  const mounts = read.objectList(etcdWorkload.container, ['volumeMounts'])
+  const dataMount = mounts.find(({ mountPath }) => mountPath === dataFolder) ?? {}
+  const volume = findVolumeStorage(etcdWorkload, read.scalarAsString(dataMount, ['name']))
+  return volume?.kind === 'claims' ? { claimTemplateName: volume.templateName, dataFolder } : null
+}
+
+/**
+ * Builds the command that verifies the backup, and writes the data for the current pod into the work folder.
+ */
+function buildUnpackCommand(etcdWorkload: NamedWorkload): PrintedCommand {
+  const readFlag = (name: string): string => readContainerArgument(etcdWorkload.container, name)
+  return buildShellCommand(
+    'etcdutl snapshot restore',
+    markAsReadFile(backupToRestoreVariable),
+    ['--name', podNameVariable],
+    ['--data-dir', markAsWrittenFile(getWorkFilePath('$member'))],
+    ['--initial-cluster', readFlag('initial-cluster')],
+    ['--initial-cluster-token', readFlag('initial-cluster-token')],
+    ['--initial-advertise-peer-urls', insertPodNameVariable(readFlag('initial-advertise-peer-urls'))],
+    ...buildRevisionBumpOptions(etcdWorkload),
+  )
+}
+
+/** Turns the chart's `https://$(NAME).headless:2380` into the shell word `https://$member.headless:2380`. */
+function insertPodNameVariable(url: string): ShellWord {
+  const [urlStart = '', ...textsAfterName] = url.split('$(NAME)')
+  const words: ShellWord[] = [urlStart]
+  for (const text of textsAfterName) words.push(podNameVariable, text)
+  return concatShellWords(...words)
+}
 
 /**
  * Returns the options that raise the revision in a restore. Without them, the revision decreases, which
  * confuses API servers and controllers that have seen later revisions. etcdutl has these options since 3.5.10
  * (etcd-io/etcd CHANGELOG-3.5.md).
  */
-function buildRevisionBumpOptions(etcd: NamedWorkload): readonly ShellOption[] {
-  // Reads the version from an image such as `etcd:3.5.21-0`.
-  const [, minor = 0, patch = 0] =
-    /:v?3\.(\d+)\.(\d+)/.exec(read.scalarAsString(etcd.container, ['image']))?.map(Number) ?? []
-  return minor > 5 || (minor === 5 && patch >= 10)
-    ? [['--bump-revision', '1000000000'], ['--mark-compacted']]
-    : []
+function buildRevisionBumpOptions(etcdWorkload: NamedWorkload): readonly ShellOption[] {
+  const image = read.scalarAsString(etcdWorkload.container, ['image'])
+  const version = etcdVersionPattern.exec(image)?.groups
+  if (!version) return []
+  const minor = Number(version['minor'])
+  const patch = Number(version['patch'])
+  const canBumpRevision = minor > 5 || (minor === 5 && patch >= 10)
+  return canBumpRevision ? [['--bump-revision', '1000000000'], ['--mark-compacted']] : []
 }
 
-/** Verifies the backup, and writes the data of one member into the work folder. */
-function unpackSnapshot(etcd: NamedWorkload): PrintedCommand {
-  const readArgument = (key: string): string => readContainerArgument(etcd.container, key)
-  // The chart's URL has `$(NAME)` in place of the pod name, which `$member` replaces.
-  const [urlStart = '', ...urlRest] = readArgument('initial-advertise-peer-urls').split('$(NAME)')
-  return buildShellCommand(
-    'etcdutl snapshot restore',
-    markAsReadFile(backupToRestoreVariable),
-    ['--name', member],
-    ['--data-dir', markAsWrittenFile(getWorkFilePath('$member'))],
-    ['--initial-cluster', readArgument('initial-cluster')],
-    ['--initial-cluster-token', readArgument('initial-cluster-token')],
-    [
-      '--initial-advertise-peer-urls',
-      concatShellWords(urlStart, ...urlRest.flatMap((text) => [member, text])),
-    ],
-    ...buildRevisionBumpOptions(etcd),
+/**
+ * Builds commands that copy the unpacked data of each pod into its volume, and put it in place only when the
+ * copy is complete.
+ */
+function buildCopyToVolumeCommands(
+  context: RunbookContext,
+  etcdWorkload: NamedWorkload,
+  { claimTemplateName, dataFolder }: MemberStorage,
+): readonly PrintedCommand[] {
+  const claimName = concatShellWords(`${claimTemplateName}-`, podNameVariable)
+  const helperPod = buildHelperPod(context, etcdWorkload, claimName, dataFolder)
+  const unpackedFolder = markAsReadFile(getWorkFilePath('$member/member'))
+  const stagingFolder = `${dataFolder}/restored`
+  const copyLoop = buildLoopOverWords(
+    'member',
+    etcdWorkload.pods,
+    ...helperPod.startCommands,
+    kubectl(context, 'exec', helperPod.kindAndName, buildImageCommand('busybox', 'rm', '-rf', stagingFolder)),
+    kubectl(context, 'cp', unpackedFolder, `${helperPod.name}:${stagingFolder}`),
+    kubectl(
+      context,
+      'exec',
+      helperPod.kindAndName,
+      buildImageCommand('busybox', 'sh', '-ec', swapDataScript, dataFolder),
+    ),
   )
-}
-
-/**
- * In the data directory `$0`, renames the old `member` folder and moves the restored one into its place. A
- * new volume has no old folder.
- */
-const swapScript = 'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
-
-/** Copies the data of each member into its volume, and puts it in place only when the copy is complete. */
-function copyIntoVolumes(facts: RunbookContext, etcd: NamedWorkload, template: string, folder: string) {
-  const {
-    name: helper,
-    ref,
-    start: startHelper,
-    remove: removeHelper,
-  } = buildHelperPod(facts, etcd, concatShellWords(`${template}-`, member), folder)
-  return [
-    buildLoopOverWords(
-      'member',
-      etcd.pods,
-      ...startHelper,
-      kubectl(facts, 'exec', ref, buildImageCommand('busybox', 'rm', '-rf', `${folder}/restored`)),
-      kubectl(facts, 'cp', markAsReadFile(getWorkFilePath('$member/member')), `${helper}:${folder}/restored`),
-      kubectl(facts, 'exec', ref, buildImageCommand('busybox', 'sh', '-ec', swapScript, folder)),
-    ),
-    removeHelper,
-  ]
-}
-
-/**
- * Restores all members of deployed etcd from one snapshot; empty if they have no claims. Source: etcd
- * documentation, "Disaster recovery" of 3.5 and 3.6. `npm run test:rehearsal` runs these commands.
- */
-function restoreMembers(facts: RunbookContext, etcd: NamedWorkload): readonly RunbookBlock[] {
-  const folder = readContainerArgument(etcd.container, 'data-dir')
-  const mount = read
-    .objectList(etcd.container, ['volumeMounts'])
-    .find(({ mountPath }) => mountPath === folder)
-  const volume = findVolumeStorage(etcd, read.scalarAsString(mount ?? {}, ['name']))
-  // `pods` is capped, so with too many replicas it would not name all members.
-  if (volume?.kind !== 'claims' || etcd.pods.length === 0 || etcd.pods.length < etcd.replicas) return []
-  return [
-    buildBackupNamePrompt(),
-    runbookBlock.titledCommand(
-      t`Stop etcd, replace its data with the snapshot, and start it`,
-      runWithWorkFolder(
-        buildLoopOverWords('member', etcd.pods, unpackSnapshot(etcd)),
-        requireNonEmptyBackup(backupToRestoreVariable),
-        ...buildStopControlPlaneForRestore(facts),
-        ...buildStopWorkloadCommands(facts, etcd),
-        ...copyIntoVolumes(facts, etcd, volume.templateName, folder),
-        ...buildStartWorkloadCommands(facts, etcd),
-        etcdctl(getDeployedEtcdAccess(facts, etcd), anyReadyMember, 'endpoint health', ['--cluster']),
-        ...buildStartControlPlaneAfterRestore(facts),
-      ),
-      `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
-    ),
-  ]
-}
-
-/** Backs up and restores deployed or external etcd with its own tools. */
-export const etcdProcedures: BackupProcedures = {
-  backUp(facts, extraCommands) {
-    const etcd = findEtcdAccess(facts)
-    return etcd ? buildEtcdBackupBlocks(etcd, anyReadyMember, extraCommands) : []
-  },
-  restore(facts) {
-    if (facts.topology.store === 'deployed-etcd')
-      return facts.deployedEtcd ? restoreMembers(facts, facts.deployedEtcd) : []
-    return buildManualRestoreBlocks(
-      facts,
-      runbookBlock.text(t`Restore your etcd cluster from the backup, with its own tools.`),
-      [buildTrialRestore(backupToRestoreVariable), requireNonEmptyBackup(backupToRestoreVariable)],
-    )
-  },
+  return [copyLoop, helperPod.deleteCommand]
 }

@@ -1,5 +1,5 @@
 import { findImageByContainerNames } from '../../../cluster/topology/workloads.ts'
-import type { JsonObject } from '../../../text/json.ts'
+import type { Json, JsonObject } from '../../../text/json.ts'
 import type { PrintedCommand, ShellWord } from '../../../text/shell/command.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
@@ -10,78 +10,83 @@ import { jsonVariableSlot, toJsonWordWithVariables } from './procedure.ts'
 // A restore must change files on the volume of a stopped backing store. This file has the commands for the
 // temporary pod that mounts the volume.
 
-/**
- * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. The image
- * of the backup job is preferred, because a private registry has it already.
- */
-const chooseHelperImage = (facts: RunbookContext): string =>
-  findImageByContainerNames(findBackupCronJob(facts) ?? null, ['shell']) || 'busybox:stable'
-
-/** Copies the given settings from the pod or container of the store, if they are not empty. */
-const pickNonEmptyFields = (source: JsonObject, ...keys: readonly string[]): JsonObject =>
-  Object.fromEntries(
-    keys.flatMap((key) => {
-      const value = getAtPath(source, [key]) ?? ''
-      // `Object.keys` is empty for an empty string, list or map.
-      return Object.keys(value).length === 0 ? [] : [[key, value]]
-    }),
-  )
-
 interface HelperPod {
   readonly name: string
-  readonly ref: string
-  /** Starts the pod, after deleting one that a failed run has left behind. */
-  readonly start: readonly PrintedCommand[]
-  readonly remove: PrintedCommand
+  /** `pod/NAME`, for kubectl. */
+  readonly kindAndName: string
+  /** They first delete a pod that a failed run has left behind. */
+  readonly startCommands: readonly PrintedCommand[]
+  readonly deleteCommand: PrintedCommand
 }
+
+const inheritedPodFields = ['serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext']
+const inheritedContainerFields = ['securityContext', 'resources']
 
 /**
  * Returns the commands for a pod with a shell, which mounts a volume claim of a stopped workload at
  * `mountPath`.
  */
 export function buildHelperPod(
-  facts: RunbookContext,
+  context: RunbookContext,
   workload: NamedWorkload,
-  claim: ShellWord,
+  claimName: ShellWord,
   mountPath: string,
 ): HelperPod {
-  const image = chooseHelperImage(facts)
-  const spec = {
+  const name = `${workload.name}-restore`
+  const kindAndName = `pod/${name}`
+  const image = chooseHelperImage(context)
+  const overrides = toJsonWordWithVariables({ spec: buildPodSpec(workload, image, mountPath) }, claimName)
+  const deleteCommand = kubectl(context, 'delete', kindAndName, ['--ignore-not-found'])
+  const startCommands = [
+    deleteCommand,
+    kubectl(context, 'run', name, ['--image', image], ['--overrides', overrides]),
+    kubectl(context, 'wait', kindAndName, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+  ]
+  return { name, kindAndName, startCommands, deleteCommand }
+}
+
+/**
+ * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. The image
+ * of the backup job's container `shell` is preferred, because a private registry has it already.
+ */
+function chooseHelperImage(context: RunbookContext): string {
+  const backupCronJob = findBackupCronJob(context) ?? null
+  return findImageByContainerNames(backupCronJob, ['shell']) || 'busybox:stable'
+}
+
+/**
+ * Builds the spec of the pod. The name of the claim may contain a shell variable, so the spec has a slot for
+ * it, which the caller fills.
+ */
+function buildPodSpec(workload: NamedWorkload, image: string, mountPath: string): JsonObject {
+  return {
     automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 1,
-    ...pickNonEmptyFields(
-      workload.podSpec,
-      'serviceAccountName',
-      'nodeSelector',
-      'tolerations',
-      'securityContext',
-    ),
+    ...pickNonEmptyFields(workload.podSpec, inheritedPodFields),
     containers: [
       {
         name: 'restore',
         image,
         command: ['sleep', '3600'],
-        ...pickNonEmptyFields(workload.container, 'securityContext', 'resources'),
+        ...pickNonEmptyFields(workload.container, inheritedContainerFields),
         volumeMounts: [{ name: 'data', mountPath }],
       },
     ],
-    // `toJsonWordWithVariables` puts the claim, which may contain a shell variable, in place of the
-    // placeholder.
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: jsonVariableSlot } }],
   }
-  const name = `${workload.name}-restore`
-  const ref = `pod/${name}`
-  const remove = kubectl(facts, 'delete', ref, ['--ignore-not-found'])
-  const start = [
-    remove,
-    kubectl(
-      facts,
-      'run',
-      name,
-      ['--image', image],
-      ['--overrides', toJsonWordWithVariables({ spec }, claim)],
-    ),
-    kubectl(facts, 'wait', ref, ['--for', 'condition=Ready'], ['--timeout', '5m']),
-  ]
-  return { name, ref, start, remove }
+}
+
+/** Copies those of the given fields that are a non-empty string, list or map. */
+function pickNonEmptyFields(source: JsonObject, keys: readonly string[]): JsonObject {
+  const fields: Record<string, Json> = {}
+  for (const key of keys) {
+    const value = getAtPath(source, [key]) ?? null
+    if (hasContent(value)) fields[key] = value
+  }
+  return fields
+}
+
+function hasContent(value: Json): boolean {
+  if (typeof value === 'string') return value !== ''
+  return typeof value === 'object' && value !== null && Object.keys(value).length > 0
 }

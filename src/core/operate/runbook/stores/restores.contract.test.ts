@@ -205,7 +205,10 @@ describe('a broken member', () => {
   const replaced = (variables: Texts) =>
     machineWith({}).run(
       commandsIn(
-        buildReplaceMemberBlocks(getDefaultEtcdAccess(place, false), 'shop-etcd-1', 'shop-etcd-0'),
+        buildReplaceMemberBlocks(getDefaultEtcdAccess(place, false), {
+          brokenPod: 'shop-etcd-1',
+          healthyPod: 'shop-etcd-0',
+        }),
       ).join('\n'),
       variables,
     ).calls
@@ -228,7 +231,12 @@ describe('a broken member', () => {
       'endpoint health --cluster',
     ]
     expect(
-      commandsIn(buildReplaceMemberBlocks(getDefaultEtcdAccess(place, false), 'shop-etcd-1', null)),
+      commandsIn(
+        buildReplaceMemberBlocks(getDefaultEtcdAccess(place, false), {
+          brokenPod: 'shop-etcd-1',
+          healthyPod: null,
+        }),
+      ),
     ).toHaveLength(1)
     expect(calls).toEqual(expected.map((pattern) => expect.stringMatching(pattern)))
   })
@@ -246,7 +254,7 @@ describe('a broken member', () => {
     const etcd = getDefaultEtcdAccess(place, true)
     const script = commandsIn([
       ...buildMemberBackupBlocks(etcd),
-      ...buildReplaceMemberBlocks(etcd, null, null),
+      ...buildReplaceMemberBlocks(etcd, { brokenPod: null, healthyPod: null }),
     ]).join('\n')
     const calls = machineWith({}).run(script).calls.join('\n')
     expect(calls.match(/(?:port-forward|delete|patch) \S+/g)).toEqual([

@@ -15,48 +15,59 @@ import { type RunbookBlock, runbookBlock } from '../write.ts'
 import { incompleteBackupMessage, requireNonEmptyBackup } from './procedure.ts'
 
 // The commands that verify a snapshot of `vcluster snapshot`. The vCluster CLI never reads the content of a
-// snapshot before it restores it, so we check a downloaded copy. The "mappings" are keys in which vCluster's
-// syncer records the objects that it has synced.
+// snapshot before it restores it, so we check a downloaded copy.
 
-const archive = wordWithShellVariables('$ARCHIVE')
-const setArchiveVariable = declarePlaceholderVariable('ARCHIVE', 'FILE')
+interface ExpectedContent {
+  /**
+   * The snapshot should list the keys below `vcluster/mappings/`, in which vCluster's syncer records the
+   * objects that it has synced.
+   */
+  readonly expectsSyncerMappings: boolean
+}
+
+const archiveVariable = wordWithShellVariables('$ARCHIVE')
+const archiveDeclaration = declarePlaceholderVariable('ARCHIVE', 'FILE')
 
 /**
  * With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's mappings are
  * the last keys, so they prove that it is complete. Measured with 0.36.1.
  */
-const requireMappings = buildShellAssertion(
+const syncerMappingsCheck = buildShellAssertion(
   pipeCommands(
-    buildShellCommand('tar -tzf', markAsReadFile(archive)),
+    buildShellCommand('tar -tzf', markAsReadFile(archiveVariable)),
     buildShellCommand('grep -c', 'vcluster/mappings/'),
   ),
   incompleteBackupMessage,
 )
 
 /**
- * Stops if the downloaded snapshot is damaged or empty. A snapshot that ends early is detected only if it
- * should have the syncer's mappings.
+ * Builds commands that fail if the downloaded snapshot is damaged or empty. A snapshot that ends early is
+ * detected only if it should have the syncer's mappings.
  */
-export const requireCompleteArchive = (hasMappings: boolean): readonly PrintedCommand[] => [
-  buildShellCommand('gzip -t', markAsReadFile(archive)),
-  hasMappings
-    ? requireMappings
-    : requireNonEmptyBackup(buildShellCommand('gzip -dc', markAsReadFile(archive))),
-]
+export function requireCompleteArchive({
+  expectsSyncerMappings,
+}: ExpectedContent): readonly PrintedCommand[] {
+  const checksumCheck = buildShellCommand('gzip -t', markAsReadFile(archiveVariable))
+  if (expectsSyncerMappings) return [checksumCheck, syncerMappingsCheck]
+  const printContentCommand = buildShellCommand('gzip -dc', markAsReadFile(archiveVariable))
+  return [checksumCheck, requireNonEmptyBackup(printContentCommand)]
+}
 
-/** Returns the instructions to run that check by itself, after a backup. */
-export const buildArchiveCheckBlocks = (hasMappings: boolean): readonly RunbookBlock[] => [
-  runbookBlock.introduction(
-    t`To check the snapshot, download it from the bucket or registry, and replace FILE:`,
-  ),
-  runbookBlock.titledCommand(
-    t`Check that the snapshot is complete`,
-    [setArchiveVariable, ...requireCompleteArchive(hasMappings)],
-    hasMappings
-      ? t`You should see a number above 0. Otherwise, the snapshot is incomplete, and restoring it would delete workloads.`
-      : t`Without an error, the file is intact. It may still lack objects.`,
-  ),
-]
+/** Returns the instructions to download a new snapshot, and check that it is complete. */
+export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): readonly RunbookBlock[] {
+  return [
+    runbookBlock.introduction(
+      t`To check the snapshot, download it from the bucket or registry, and replace FILE:`,
+    ),
+    runbookBlock.titledCommand(
+      t`Check that the snapshot is complete`,
+      [archiveDeclaration, ...requireCompleteArchive(expectedContent)],
+      expectedContent.expectsSyncerMappings
+        ? t`You should see a number above 0. Otherwise, the snapshot is incomplete, and restoring it would delete workloads.`
+        : t`Without an error, the file is intact. It may still lack objects.`,
+    ),
+  ]
+}
 
 /**
  * Asks for the address and the downloaded file in one block, so that the file of an earlier attempt is not
@@ -64,6 +75,6 @@ export const buildArchiveCheckBlocks = (hasMappings: boolean): readonly RunbookB
  */
 export const askForSnapshot = (): RunbookBlock =>
   runbookBlock.command(
-    joinCommandLines(declarePlaceholderVariable('BACKUP', 'NAME'), setArchiveVariable),
+    joinCommandLines(declarePlaceholderVariable('BACKUP', 'NAME'), archiveDeclaration),
     t`Replace NAME with the address that the backup printed. Download that snapshot from the bucket or registry, and replace FILE.`,
   )

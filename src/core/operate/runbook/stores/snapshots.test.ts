@@ -3,8 +3,9 @@ import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.
 import type { JsonObject } from '../../../text/json.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { listProgramCalls, type RunbookBlock } from '../write.ts'
-import { moveDatabaseAside, snapshotProcedures } from './snapshots.ts'
+import { snapshotProcedures } from './snapshots.ts'
 import { commandsIn, factsOf, storePrograms, wordsIn } from './stand-ins.fixture.ts'
+import { moveDatabaseAside } from './damaged-database.ts'
 
 const { backUp, restore } = snapshotProcedures
 const run = (blocks: readonly RunbookBlock[], programs: Texts = {}) =>

@@ -29,157 +29,132 @@ import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../wri
 // volume claim that is not in the backing store. Measured with vCluster 0.36.1.
 
 /**
- * Marks the volumes that we switched from Delete to Retain, so that the reader can list them and switch them
+ * Marks the volumes that we switched from Delete to Retain, so that the user can list them and switch them
  * back.
  */
 const retainedLabel = 'vcluster-wizard/kept-for'
 
-/** Returns NAMESPACE-x-NAME, with which vCluster labels the cluster-wide objects of a release. */
-const getOwnerName = ({ config: { release } }: RunbookContext): string =>
-  joinAndShortenName(release.namespace, 'x', release.name)
-
-const selectByManager = (owner: string): ShellOption => ['--selector', `vcluster.loft.sh/managed-by=${owner}`]
-const buildJsonPathOption = (path: string): ShellOption => ['--output', `jsonpath={${path}}`]
-
-const patchVolume = (
-  facts: RunbookContext,
-  volume: ShellWord,
-  patch: Json,
-  ...options: readonly ShellOption[]
-): PrintedCommand =>
-  kubectlWithoutNamespace(facts, 'patch', 'pv', volume, ...options, ['--patch', JSON.stringify(patch)])
-
-/** Sets the reclaim policy of a volume, and our label on it. A null `owner` removes the label. */
-const buildPolicyPatch = (policy: 'Retain' | 'Delete', owner: string | null): Json => ({
-  metadata: { labels: { [retainedLabel]: owner } },
-  spec: { persistentVolumeReclaimPolicy: policy },
-})
-
-function retainClaimedVolumes(
-  facts: RunbookContext,
-  ...claimOptions: readonly ShellOption[]
-): readonly PrintedCommand[] {
-  const volume = wordWithShellVariables('$volume')
-  const boundVolumeNames = buildJsonPathOption('.items[?(@.status.phase=="Bound")].spec.volumeName')
-  const policyOutput = buildJsonPathOption('.spec.persistentVolumeReclaimPolicy')
-  const retain = patchVolume(facts, volume, buildPolicyPatch('Retain', getOwnerName(facts)))
-  return [
-    assignShellVariable(
-      'volumes',
-      kubectlWithoutNamespace(facts, 'get', 'pvc', ...claimOptions, boundVolumeNames),
-    ),
-    buildLoopOverVariable(
-      'volume',
-      'volumes',
-      assignShellVariable('policy', kubectlWithoutNamespace(facts, 'get', 'pv', volume, policyOutput)),
-      shellCode`test "$policy" = Retain || ${retain}`,
-    ),
-  ]
-}
-
 /**
- * Sets the volumes of workloads to Retain, so that they outlive their claims. Must run within a `procedure`.
- * Empty with private nodes, whose volumes are not in the host cluster.
+ * A JSON patch that lets a new claim with the same name bind a volume in the phase Released. The `test`
+ * rejects a volume that is still in use.
  */
-export function retainWorkloadVolumes(facts: RunbookContext): readonly PrintedCommand[] {
-  if (isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])) return []
-  // `leaseNamespace` is also the namespace into which workloads are synced.
-  const namespace: ShellOption = ['--namespace', getSecretAndLeaseNames(facts).leaseNamespace]
-  const mainNamespaceCommands = retainClaimedVolumes(
-    facts,
-    selectByManager(facts.config.release.name),
-    namespace,
-  )
-  const hasMoreNamespaces =
-    syncsNamespaces(facts) || isEffectiveSettingTrue(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
-  if (!hasMoreNamespaces) return mainNamespaceCommands
-  const names = buildJsonPathOption('.items[*].metadata.name')
-  return [
-    ...mainNamespaceCommands,
-    assignShellVariable(
-      'namespaces',
-      kubectlWithoutNamespace(facts, 'get', 'namespaces', selectByManager(getOwnerName(facts)), names),
-    ),
-    buildLoopOverVariable(
-      'namespace',
-      'namespaces',
-      ...retainClaimedVolumes(facts, ['--namespace', wordWithShellVariables('$namespace')]),
-    ),
-  ]
-}
-
-/**
- * A JSON patch that lets a new claim with the same name bind a Released volume. The `test` rejects a volume
- * that is still in use.
- */
-const releaseForNewClaimPatch: Json = [
+const allowRebindPatch: Json = [
   { op: 'test', path: '/status/phase', value: 'Released' },
   { op: 'remove', path: '/spec/claimRef/uid' },
 ]
 
+/** After a restore, the user puts the name of a retained volume into this shell variable. */
 const chosenVolume = wordWithShellVariables('$VOLUME')
+const chosenVolumeDeclaration = declarePlaceholderVariable('VOLUME', 'VOLUME')
 
-/** Sets `variable` to a field of the claim that `$VOLUME` names. It is empty if that claim does not exist. */
-function readClaim(facts: RunbookContext, variable: string, path: string): readonly PrintedCommand[] {
-  const readClaimRef = (field: string): PrintedCommand =>
-    assignShellVariable(
-      `claim_${field}`,
-      kubectlWithoutNamespace(
-        facts,
-        'get',
-        'pv',
-        chosenVolume,
-        buildJsonPathOption(`.spec.claimRef.${field}`),
-      ),
-    )
-  const claim = [
-    'pvc',
-    wordWithShellVariables('$claim_name'),
-    ['--namespace', wordWithShellVariables('$claim_namespace')],
-    ['--ignore-not-found'],
-  ] as const
+/**
+ * Builds commands that set the volumes of workloads to Retain, so that they outlive their claims. They must
+ * run in a subshell that stops at the first error. Empty with private nodes, whose volumes are not in the
+ * host cluster.
+ */
+export function retainWorkloadVolumes(context: RunbookContext): readonly PrintedCommand[] {
+  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return []
+  // vCluster keeps its Lease in the namespace into which it syncs workloads.
+  const workloadNamespace = getSecretAndLeaseNames(context).leaseNamespace
+  const syncedClaimSelector = buildManagedBySelector(context.config.release.name)
+  const commands = buildRetainLoop(context, syncedClaimSelector, ['--namespace', workloadNamespace])
+
+  const hasMoreNamespaces =
+    syncsNamespaces(context) ||
+    isEffectiveSettingTrue(context, ['experimental', 'multiNamespaceMode', 'enabled'])
+  return hasMoreNamespaces ? [...commands, ...buildNamespacesRetainLoop(context)] : commands
+}
+
+/** Builds commands that retain the volumes in each host namespace that vCluster manages. */
+function buildNamespacesRetainLoop(context: RunbookContext): readonly PrintedCommand[] {
+  const listNamespacesCommand = kubectlWithoutNamespace(
+    context,
+    'get',
+    'namespaces',
+    buildManagedBySelector(getClusterWideName(context)),
+    buildJsonPathOption('.items[*].metadata.name'),
+  )
+  const loopBody = buildRetainLoop(context, ['--namespace', wordWithShellVariables('$namespace')])
   return [
-    readClaimRef('name'),
-    readClaimRef('namespace'),
-    assignShellVariable(variable, kubectlWithoutNamespace(facts, 'get', ...claim, buildJsonPathOption(path))),
+    assignShellVariable('namespaces', listNamespacesCommand),
+    buildLoopOverVariable('namespace', 'namespaces', ...loopBody),
   ]
 }
 
-/** Stops while a redeployed workload has a claim of the same name with a new volume, which it would keep. */
-const requireNoOtherVolume = (facts: RunbookContext): readonly PrintedCommand[] => [
-  ...readClaim(facts, 'bound', '.spec.volumeName'),
-  buildShellAssertion(
-    shellCode`test -z "$bound" || test "$bound" = ${chosenVolume}`,
-    'the claim has another volume. Scale its workload to 0, and delete the claim.',
-  ),
-]
+/**
+ * Builds commands that retain and label the volume of each bound claim that `claimFilters` select. Volumes
+ * that have Retain already get no label.
+ */
+function buildRetainLoop(
+  context: RunbookContext,
+  ...claimFilters: readonly ShellOption[]
+): readonly PrintedCommand[] {
+  const volumeNamesOption = buildJsonPathOption('.items[?(@.status.phase=="Bound")].spec.volumeName')
+  const listVolumesCommand = kubectlWithoutNamespace(
+    context,
+    'get',
+    'pvc',
+    ...claimFilters,
+    volumeNamesOption,
+  )
+  const currentVolume = wordWithShellVariables('$volume')
+  const readPolicyCommand = buildReadVolumeCommand(
+    context,
+    currentVolume,
+    '.spec.persistentVolumeReclaimPolicy',
+  )
+  const retainCommand = buildPatchVolumeCommand(
+    context,
+    currentVolume,
+    buildPolicyPatch('Retain', getClusterWideName(context)),
+  )
+  const loopBody = [
+    assignShellVariable('policy', readPolicyCommand),
+    shellCode`test "$policy" = Retain || ${retainCommand}`,
+  ]
+  return [
+    assignShellVariable('volumes', listVolumesCommand),
+    buildLoopOverVariable('volume', 'volumes', ...loopBody),
+  ]
+}
 
 /**
- * Stops if the claim of `$VOLUME` is being deleted. Such a claim stays Bound while a pod uses it, and with
- * the policy Delete, the next restart of that pod would erase the volume.
+ * Explains how to reuse or delete the retained volumes after a restore. The user names each one, because only
+ * they know which data is needed.
  */
-const requireNoDeletedClaim = (facts: RunbookContext): readonly PrintedCommand[] => [
-  ...readClaim(facts, 'deleted', '.metadata.deletionTimestamp'),
-  buildShellAssertion(
-    shellCode`test -z "$deleted"`,
-    'the claim of this volume is being deleted. Keep Retain.',
-  ),
-]
-
-/**
- * Explains how to reuse or delete the retained volumes after a restore. The reader names each one, because
- * only they know which data is needed.
- */
-export function buildRetainedVolumeBlocks(facts: RunbookContext): readonly RunbookBlock[] {
-  const setVolumeVariable = declarePlaceholderVariable('VOLUME', 'VOLUME')
+export function buildRetainedVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const retainedSelector = `${retainedLabel}=${getClusterWideName(context)}`
   return [
     runbookBlock.introduction(
       t`Two minutes after a successful restore, list the volumes that were set to Retain:`,
     ),
     runbookBlock.command(
-      kubectlWithoutNamespace(facts, 'get', 'pv', ['--selector', `${retainedLabel}=${getOwnerName(facts)}`]),
+      kubectlWithoutNamespace(context, 'get', 'pv', ['--selector', retainedSelector]),
       t`Bound: still in use. Released: the claim is gone, but the data is there.`,
     ),
+    ...buildReuseVolumeBlocks(context),
+    ...buildResetPolicyBlocks(context),
+    runbookBlock.text(
+      t`Claims that were deleted after the backup return as Pending, or not at all: delete and recreate them. Also recreate missing pods without a controller.`,
+    ),
+  ]
+}
+
+/**
+ * Explains how to let a new claim bind the chosen volume. The script stops if a claim of that name already
+ * has another volume, as after a workload was deployed again, because a claim never changes its volume.
+ */
+function buildReuseVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const rebindScript = buildFailFastSubshell(
+    ...buildFindClaimCommands(context),
+    assignShellVariable('bound', buildReadClaimCommand(context, '.spec.volumeName')),
+    buildShellAssertion(
+      shellCode`test -z "$bound" || test "$bound" = ${chosenVolume}`,
+      'the claim has another volume. Scale its workload to 0, and delete the claim.',
+    ),
+    buildPatchVolumeCommand(context, chosenVolume, allowRebindPatch, ['--type', 'json']),
+  )
+  return [
     runbookBlock.text(
       t`To reuse a Released volume, look at its claim in the virtual cluster. Keep a claim that names this volume. For any other, scale its workload to 0 there, delete the claim, and wait until it is gone.`,
     ),
@@ -189,27 +164,104 @@ export function buildRetainedVolumeBlocks(facts: RunbookContext): readonly Runbo
     runbookBlock.introduction(t`Then replace VOLUME:`),
     runbookBlock.titledCommand(
       t`Release the volume for a new claim`,
-      [
-        setVolumeVariable,
-        buildFailFastSubshell(
-          ...requireNoOtherVolume(facts),
-          patchVolume(facts, chosenVolume, releaseForNewClaimPatch, ['--type', 'json']),
-        ),
-      ],
+      [chosenVolumeDeclaration, rebindScript],
       t`If the claim is gone, recreate it now with the same name, class and size; a StatefulSet does that itself. Then scale the workload up again.`,
     ),
+  ]
+}
+
+/**
+ * Explains how to set the chosen volume back to Delete. The script stops if its claim is being deleted: such
+ * a claim stays Bound while a pod uses it, and the next restart of that pod would then erase the volume.
+ */
+function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const resetScript = buildFailFastSubshell(
+    ...buildFindClaimCommands(context),
+    assignShellVariable('deleted', buildReadClaimCommand(context, '.metadata.deletionTimestamp')),
+    buildShellAssertion(
+      shellCode`test -z "$deleted"`,
+      'the claim of this volume is being deleted. Keep Retain.',
+    ),
+    buildPatchVolumeCommand(context, chosenVolume, buildPolicyPatch('Delete', null)),
+  )
+  return [
     runbookBlock.introduction(
       t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`,
     ),
-    runbookBlock.titledCommand(t`Set the volume back to Delete`, [
-      setVolumeVariable,
-      buildFailFastSubshell(
-        ...requireNoDeletedClaim(facts),
-        patchVolume(facts, chosenVolume, buildPolicyPatch('Delete', null)),
-      ),
-    ]),
-    runbookBlock.text(
-      t`Claims that were deleted after the backup return as Pending, or not at all: delete and recreate them. Also recreate missing pods without a controller.`,
+    runbookBlock.titledCommand(t`Set the volume back to Delete`, [chosenVolumeDeclaration, resetScript]),
+  ]
+}
+
+/** Builds commands that set `$claim_name` and `$claim_namespace` to the claim of the chosen volume. */
+function buildFindClaimCommands(context: RunbookContext): readonly PrintedCommand[] {
+  return [
+    assignShellVariable('claim_name', buildReadVolumeCommand(context, chosenVolume, '.spec.claimRef.name')),
+    assignShellVariable(
+      'claim_namespace',
+      buildReadVolumeCommand(context, chosenVolume, '.spec.claimRef.namespace'),
     ),
   ]
+}
+
+/**
+ * Builds a command that prints a field of the claim `$claim_name`, or nothing if that claim does not exist.
+ */
+function buildReadClaimCommand(context: RunbookContext, jsonPath: string): PrintedCommand {
+  return kubectlWithoutNamespace(
+    context,
+    'get',
+    'pvc',
+    wordWithShellVariables('$claim_name'),
+    ['--namespace', wordWithShellVariables('$claim_namespace')],
+    ['--ignore-not-found'],
+    buildJsonPathOption(jsonPath),
+  )
+}
+
+function buildReadVolumeCommand(
+  context: RunbookContext,
+  volume: ShellWord,
+  jsonPath: string,
+): PrintedCommand {
+  return kubectlWithoutNamespace(context, 'get', 'pv', volume, buildJsonPathOption(jsonPath))
+}
+
+function buildPatchVolumeCommand(
+  context: RunbookContext,
+  volume: ShellWord,
+  patch: Json,
+  ...options: readonly ShellOption[]
+): PrintedCommand {
+  return kubectlWithoutNamespace(context, 'patch', 'pv', volume, ...options, [
+    '--patch',
+    JSON.stringify(patch),
+  ])
+}
+
+/**
+ * Builds a patch that sets the reclaim policy of a volume, and our label on it. A null `labelValue` removes
+ * the label.
+ */
+function buildPolicyPatch(policy: 'Retain' | 'Delete', labelValue: string | null): Json {
+  return {
+    metadata: { labels: { [retainedLabel]: labelValue } },
+    spec: { persistentVolumeReclaimPolicy: policy },
+  }
+}
+
+/**
+ * Selects objects by vCluster's label. Its value is the name of the release on synced claims, and the
+ * cluster-wide name on namespaces.
+ */
+function buildManagedBySelector(labelValue: string): ShellOption {
+  return ['--selector', `vcluster.loft.sh/managed-by=${labelValue}`]
+}
+
+/** Returns NAMESPACE-x-NAME, which identifies a release in the whole host cluster. */
+function getClusterWideName({ config }: RunbookContext): string {
+  return joinAndShortenName(config.release.namespace, 'x', config.release.name)
+}
+
+function buildJsonPathOption(jsonPath: string): ShellOption {
+  return ['--output', `jsonpath={${jsonPath}}`]
 }

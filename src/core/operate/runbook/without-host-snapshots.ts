@@ -1,0 +1,137 @@
+import { t } from '../../../i18n/index.ts'
+import type { MachinePlan } from '../../cluster/assumptions/machines.ts'
+import { buildDockerDriverCommand } from '../../exchange/installers/docker/commands.ts'
+import { formatHostlessLogCommand } from '../../exchange/installers/shared/log-command.ts'
+import { standaloneDataFolder, buildSystemctlCommand } from '../../exchange/installers/standalone/commands.ts'
+import { isAtLeast } from '../../text/formats/minor.ts'
+import {
+  buildShellCommand,
+  markAsReadFile,
+  markAsWrittenFile,
+  type PrintedCommand,
+  requiredShellVariable,
+} from '../../text/shell/command.ts'
+import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
+import type { RunbookInput } from './runbook-context.ts'
+import {
+  buildBackupNamePrompt,
+  backupToRestoreVariable,
+  buildRenameToBackupCommands,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from './stores/procedure.ts'
+import { askForSnapshot, requireCompleteArchive } from './stores/snapshot-archive.ts'
+import { requireSnapshot, type SnapshotCommands, buildTakeSnapshotBlocks } from './stores/snapshot-cli.ts'
+import { type RunbookBlock, runbookBlock } from './write.ts'
+
+// The instructions to take and restore a snapshot of a virtual cluster without a host cluster ("hostless"):
+// Standalone, which runs as a service on Linux machines, or the Docker driver.
+
+/** A virtual cluster without a host cluster, and its version. */
+export interface HostlessCluster extends Pick<RunbookInput, 'config' | 'catalog'> {
+  /** The machines of Standalone, or the containers of the Docker driver. */
+  readonly machines: MachinePlan
+}
+
+/** Returns the instructions to take a snapshot, or a warning if the version has no snapshots. */
+export function buildHostlessSnapshotBlocks(cluster: HostlessCluster): readonly RunbookBlock[] {
+  if (!supportsSnapshots(cluster)) {
+    return [runbookBlock.warning(t`Snapshots need vCluster 0.34. Until then, keep all manifests in Git.`)]
+  }
+  if (cluster.machines.deploymentMode === 'docker') return [buildDockerSnapshotBlock(cluster)]
+  return [
+    runbookBlock.text(t`Run this as root on a control-plane machine. The snapshot contains no volumes.`),
+    ...buildTakeSnapshotBlocks(getStandaloneSnapshotCli(cluster.config.release.name)),
+  ]
+}
+
+/** Returns the instructions to restore a snapshot; empty if the version has no snapshots. */
+export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly RunbookBlock[] {
+  if (!supportsSnapshots(cluster)) return []
+  if (cluster.machines.deploymentMode === 'docker')
+    return buildDockerRestoreBlocks(cluster.config.release.name)
+  return buildStandaloneRestoreBlocks(cluster)
+}
+
+/** Standalone and Docker both support snapshots since 0.34. */
+function supportsSnapshots({ catalog }: HostlessCluster): boolean {
+  return isAtLeast(catalog.minor, '0.34')
+}
+
+function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
+  const snapshotFile = getWorkFilePath('snapshot.tar.gz')
+  return runbookBlock.command(
+    runWithWorkFolder(
+      buildDockerDriverCommand(
+        'snapshot create',
+        cluster.config.release.name,
+        markAsWrittenFile(snapshotFile),
+      ),
+      buildShellCommand('gzip -t', markAsReadFile(snapshotFile)),
+      ...buildRenameToBackupCommands(cluster, snapshotFile, '.tar.gz'),
+    ),
+    t`The cluster stops meanwhile. After an interruption, it stays stopped until you resume it.`,
+  )
+}
+
+function buildDockerRestoreBlocks(releaseName: string): readonly RunbookBlock[] {
+  // These commands run without `set -u`, so the variable itself must fail if it is unset.
+  const snapshotFile = markAsReadFile(requiredShellVariable('BACKUP'))
+  return [
+    buildBackupNamePrompt(),
+    runbookBlock.command(
+      [
+        buildShellCommand('gzip -t', snapshotFile),
+        buildDockerDriverCommand('restore', `${releaseName}-restored`, snapshotFile),
+      ],
+      t`You should get a second cluster with the state of the snapshot.`,
+    ),
+  ]
+}
+
+function buildStandaloneRestoreBlocks({ config, machines }: HostlessCluster): readonly RunbookBlock[] {
+  const blocks = [runbookBlock.warning(t`A restore replaces everything that has changed since the snapshot.`)]
+  if (machines.controlPlaneCount > 1) {
+    blocks.push(
+      runbookBlock.text(
+        t`First stop the service on the other control-plane machines. Afterwards, delete their nodes, move their ${standaloneDataFolder} away, and add them again one at a time.`,
+      ),
+    )
+  }
+  blocks.push(
+    runbookBlock.warning(
+      t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
+    ),
+    askForSnapshot(),
+    runbookBlock.command(
+      buildStandaloneRestoreScript(config.release.name),
+      t`It stops the service, restores and starts it. After an interruption, do not start the service: run the block again. If DNS fails afterwards, restart the service once more.`,
+    ),
+  )
+  return blocks
+}
+
+function buildStandaloneRestoreScript(releaseName: string): PrintedCommand {
+  const cli = getStandaloneSnapshotCli(releaseName)
+  // The snapshot is looked up only if the service runs: `snapshot get` needs the API, and an interrupted
+  // restore leaves the service stopped. Source: loft-sh/vcluster pkg/snapshot/request.go,
+  // pkg/cli/restore_helm.go at v0.36.1.
+  const lookUpIfServiceRuns = shellCode`! ${buildSystemctlCommand('is-active')} || ${requireSnapshot(cli)}`
+  return buildFailFastSubshell(
+    // Without a host cluster, there is no syncer.
+    ...requireCompleteArchive({ expectsSyncerMappings: false }),
+    lookUpIfServiceRuns,
+    cli.run('restore', backupToRestoreVariable),
+  )
+}
+
+/** Describes the snapshot commands of Standalone, which run as root on a control-plane machine. */
+function getStandaloneSnapshotCli(releaseName: string): SnapshotCommands {
+  const logCommandText = formatHostlessLogCommand('standalone', releaseName)
+  return {
+    name: releaseName,
+    hasStatus: true,
+    showFailure: wrapRawShellText(logCommandText, { changeScope: 'nothing' }),
+    run: (verb, url, ...options) => buildShellCommand(`vcluster ${verb}`, ['--standalone'], url, ...options),
+  }
+}
