@@ -43,7 +43,10 @@ export function combineSafeFixes(
     findings: listProblems(candidate === initialConfig ? view : deriveView(candidate)).map(toError),
   })
   const isOriginalProblem = (finding: Finding): boolean => problemKeys.has(buildProblemKey(finding))
-  const { config, findings } = applyAllSafeFixes(initialConfig, checkConfig, isOriginalProblem, applyFix)
+  const { config, findings } = applyAllSafeFixes(initialConfig, checkConfig, {
+    shouldFix: isOriginalProblem,
+    applyFix,
+  })
   // The parts of the config that a fix can change. `aside` has the values of the user's earlier choices.
   const { overrides, release, cluster, text, start: startingPoint, aside } = config
   const fixedCount = problems.length - findings.length

@@ -78,13 +78,15 @@ export function applySafeFixes(request: Fixable, options: ListOptions): ReturnTy
   const fixed = applyAllSafeFixes(
     verdict.config,
     (next) => deriveWithoutAssumedNames(next, chart, environment, unknown),
-    (finding) => printed.has(getSubjectKey(finding)),
-    // `perform` applies a fix as the page does, with its side effects. It also pins an inferred purpose, but
-    // the next run will infer that again from the fixed file. So take `cluster` from the plain `apply`.
-    (config, patch) => ({
-      ...perform({ ...config, start: emptyStartingPoint }, { type: 'fix', patch }, charts),
-      cluster: apply(config, patch).cluster,
-    }),
+    {
+      shouldFix: (finding) => printed.has(getSubjectKey(finding)),
+      // `perform` applies a fix as the page does, with its side effects. It also pins an inferred purpose,
+      // but the next run will infer that again from the fixed file. So take `cluster` from the plain `apply`.
+      applyFix: (config, patch) => ({
+        ...perform({ ...config, start: emptyStartingPoint }, { type: 'fix', patch }, charts),
+        cluster: apply(config, patch).cluster,
+      }),
+    },
   )
   const remaining = new Set(fixed.findings.map(getFindingKey))
   return { ...fixed, applied: fixed.applied.filter((finding) => !remaining.has(getFindingKey(finding))) }

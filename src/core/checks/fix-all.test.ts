@@ -203,5 +203,5 @@ test('a fix that its consequences undo does not count as applied', async () => {
   const config = { ...defaultConfig, overrides: { telemetri: { enabled: false } } }
   const view = (next: Config) => derive(next, version)
   expect(applyAllSafeFixes(config, view).applied).toHaveLength(1)
-  expect(applyAllSafeFixes(config, view, undefined, (same) => ({ ...same })).applied).toEqual([])
+  expect(applyAllSafeFixes(config, view, { applyFix: (same) => ({ ...same }) }).applied).toEqual([])
 })

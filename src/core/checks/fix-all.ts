@@ -1,157 +1,199 @@
 import { apply } from '../apply.ts'
-import type { Config, ConfigPatch } from '../config.ts'
+import type { Config, ConfigPatch, Edit } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
 import { PathSet } from '../text/values/path-set.ts'
 import { isSameJson } from '../text/values/tree.ts'
 
-// Applies the safe fixes of all findings in rounds. Each round tries one "step": one fix, or several of the
-// same rule.
+// Applies the safe fixes of all findings, as `lint --fix` does. It works in steps, and checks the config
+// again after each, because a fix may resolve other findings or cause new ones. A step is one fix, or several
+// of the same rule.
 
-/** This is far more than any file needs. It also stops two fixes that undo each other. */
-const maxRounds = 50
+type DeriveFindings = (config: Config) => Pick<DerivedView, 'findings'>
+type ApplyFix = (config: Config, patch: ConfigPatch) => Config
 
-interface FixAllResult {
+interface FixAllOptions {
+  /** Limits the findings that are fixed. The others still count as consequences of a fix. */
+  readonly shouldFix?: (finding: Finding) => boolean
+  /** Applies a patch, along with any changes that follow from it. By default, only the patch is applied. */
+  readonly applyFix?: ApplyFix | undefined
+}
+
+interface CheckedConfig {
   readonly config: Config
-  /** The findings that were fixed, in order. */
-  readonly applied: readonly Finding[]
-  /** The remaining findings. */
+  /** The findings that this config has. */
   readonly findings: readonly Finding[]
 }
 
-/**
- * Applies all safe fixes, as `lint --fix` does. It applies them one by one, because each may resolve other
- * findings or cause new ones. A fix is left to the user if it has no effect, causes a new error, or causes a
- * warning at its own setting.
- * @param deriveView computes the findings of a config; muted findings are not fixed
- * @param shouldFix limits the findings that are fixed; the others still count as consequences of a fix
- * @param applyFix applies a patch, along with any changes that follow from it
- */
-export function applyAllSafeFixes(
-  initialConfig: Config,
-  deriveView: (config: Config) => Pick<DerivedView, 'findings'>,
-  shouldFix: (finding: Finding) => boolean = () => true,
-  applyFix: (config: Config, patch: ConfigPatch) => Config = apply,
-): FixAllResult {
-  let config = initialConfig
-  let { findings } = deriveView(config)
-  const applied: Finding[] = []
-  const rejectedIds = new Set<string>()
-  let lastFixedRule: string | null = null
-  for (let round = 0; round < maxRounds; round++) {
-    const step = planNextStep(config, findings.filter(shouldFix), rejectedIds, lastFixedRule)
-    if (!step) break
-    const [first, ...others] = step.findings
-    const fixedConfig = applyFix(config, step.patch)
-    lastFixedRule = null
-
-    // Check the result.
-    const editsOnlyValues = Object.keys(step.patch).every((key) => key === 'edits')
-    const hasNoEffect = editsOnlyValues && isSameJson(fixedConfig.overrides, config.overrides)
-    const newFindings = hasNoEffect ? findings : deriveView(fixedConfig).findings
-    if (
-      hasNoEffect ||
-      hasNewError(findings, newFindings) ||
-      hasNewWarning(step.findings, findings, newFindings)
-    ) {
-      // A single fix is never tried again. Of several, we do not know which is to blame. As `lastFixedRule`
-      // is now null, the next round tries the first one alone.
-      if (others.length === 0) rejectedIds.add(identifyFinding(first))
-      continue
-    }
-
-    // Keep the result.
-    lastFixedRule = first.rule
-    applied.push(...step.findings)
-    config = fixedConfig
-    findings = newFindings
-  }
-  return { config, applied, findings }
+interface FixAllResult extends CheckedConfig {
+  /** The findings that were fixed, in order. */
+  readonly applied: readonly Finding[]
 }
 
-const identifyFinding = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths])
-
-function countErrors(findings: readonly Finding[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const { rule, severity } of findings)
-    if (severity === 'error') counts.set(rule, (counts.get(rule) ?? 0) + 1)
-  return counts
-}
-
-/** Checks whether any rule has more errors than before; paths may have moved within their list. */
-function hasNewError(before: readonly Finding[], after: readonly Finding[]): boolean {
-  const countsBefore = countErrors(before)
-  return [...countErrors(after)].some(([rule, count]) => count > (countsBefore.get(rule) ?? 0))
-}
-
-/**
- * Checks whether another rule now warns about a fixed setting. Fixed errors do not count, because an error
- * hides the warnings that were there before.
- */
-function hasNewWarning(
-  fixedFindings: readonly Finding[],
-  before: readonly Finding[],
-  after: readonly Finding[],
-): boolean {
-  const rulesBefore = new Set(before.map(({ rule }) => rule))
-  // The first path of a finding is the setting that it is about.
-  const fixedPaths = new PathSet(
-    fixedFindings.flatMap(({ severity, paths }) => (severity === 'error' ? [] : paths.slice(0, 1))),
-  )
-  return after.some(
-    ({ rule, severity, paths }) =>
-      severity === 'warning' && !rulesBefore.has(rule) && paths.some((path) => fixedPaths.covers(path)),
-  )
-}
-
-interface Step {
+interface FixStep {
   readonly findings: readonly [Finding, ...Finding[]]
+  /** The fixes of all these findings. */
   readonly patch: ConfigPatch
 }
 
-/**
- * Chooses the next fix. If the previous fix was of the same rule and more findings of it remain, their fixes
- * are applied together, because a generated file can repeat a mistake hundreds of times.
- */
-function planNextStep(
-  config: Config,
-  findings: readonly Finding[],
-  rejectedIds: ReadonlySet<string>,
-  lastFixedRule: string | null,
-): Step | null {
-  const fixableFindings = findings.filter(
-    (finding) => finding.fix?.kind === 'safe' && !rejectedIds.has(identifyFinding(finding)),
-  )
-  // `apply` returns the same config if a patch changes nothing.
-  const first = fixableFindings.find(({ fix }) => fix && apply(config, fix.patch) !== config)
-  if (!first?.fix) return null
-  const editedPaths = new PathSet()
-  if (first.rule !== lastFixedRule || !canCombine(first.fix.patch, editedPaths))
-    return { findings: [first], patch: first.fix.patch }
+/** This is far more than any file needs. It also stops two fixes that undo each other. */
+const maxStepCount = 50
 
-  const batch: [Finding, ...Finding[]] = [first]
-  const edits = [...(first.fix.patch.edits ?? [])]
-  for (const { path } of edits) editedPaths.add(path)
-  for (const finding of fixableFindings) {
-    const patch = finding.fix?.patch ?? {}
-    if (finding === first || finding.rule !== first.rule || !canCombine(patch, editedPaths)) continue
-    batch.push(finding)
-    for (const edit of patch.edits ?? []) {
-      edits.push(edit)
-      editedPaths.add(edit.path)
+const listIndexPattern = /^\d+$/
+
+/**
+ * Applies all safe fixes. A fix is left to the user if it has no effect, causes a new error, or causes a
+ * warning at its own setting.
+ * @param deriveFindings computes the findings of a config, without those that the user has accepted
+ */
+export function applyAllSafeFixes(
+  initialConfig: Config,
+  deriveFindings: DeriveFindings,
+  { shouldFix = () => true, applyFix = apply }: FixAllOptions = {},
+): FixAllResult {
+  let current: CheckedConfig = { config: initialConfig, findings: deriveFindings(initialConfig).findings }
+  const fixedFindings: Finding[] = []
+  const abandonedFindingKeys = new Set<string>()
+  const isStillFixable = (finding: Finding): boolean =>
+    finding.fix?.kind === 'safe' && !abandonedFindingKeys.has(formatFindingKey(finding))
+  // Once a fix of a rule has worked, the next step may apply the remaining fixes of that rule together.
+  let batchableRuleId: string | null = null
+
+  for (let stepCount = 0; stepCount < maxStepCount; stepCount++) {
+    const fixableFindings = current.findings.filter(shouldFix).filter(isStillFixable)
+    const step = planNextStep(current.config, fixableFindings, batchableRuleId)
+    if (!step) break
+    const [firstFinding] = step.findings
+    const stepResult = tryStep(step, current, { deriveFindings, applyFix })
+    if (stepResult) {
+      current = stepResult
+      fixedFindings.push(...step.findings)
+      batchableRuleId = firstFinding.rule
+    } else {
+      // A single fix is never tried again. In a batch, we do not know which fix is to blame, so the next step
+      // tries the first one alone.
+      if (step.findings.length === 1) abandonedFindingKeys.add(formatFindingKey(firstFinding))
+      batchableRuleId = null
     }
   }
-  return { findings: batch, patch: { edits } }
+  return { config: current.config, applied: fixedFindings, findings: current.findings }
+}
+
+function formatFindingKey({ rule, paths }: Finding): string {
+  return JSON.stringify([rule, paths])
 }
 
 /**
- * Checks whether a patch can be applied together with others: it only edits values, at other paths, and
- * removes no list item, which would shift indices.
+ * Chooses the next fix. If it belongs to the batchable rule, more fixes of that rule are added, because a
+ * generated file can repeat a mistake hundreds of times.
  */
-function canCombine({ edits = [], ...otherChanges }: ConfigPatch, editedPaths: PathSet): boolean {
-  if (Object.keys(otherChanges).length > 0) return false
-  return edits.every(({ op, path }) => {
-    const removesListItem = op === 'unset' && /^\d+$/.test(path.at(-1) ?? '')
-    return !removesListItem && !editedPaths.overlaps(path)
-  })
+function planNextStep(
+  config: Config,
+  fixableFindings: readonly Finding[],
+  batchableRuleId: string | null,
+): FixStep | null {
+  // `apply` returns the same object if a patch changes nothing.
+  const changesConfig = ({ fix }: Finding): boolean =>
+    fix !== undefined && apply(config, fix.patch) !== config
+  const nextFinding = fixableFindings.find(changesConfig)
+  if (!nextFinding?.fix) return null
+  const { patch } = nextFinding.fix
+  const canBatch = nextFinding.rule === batchableRuleId && isBatchablePatch(patch)
+  return canBatch ? planBatch(nextFinding, fixableFindings) : { findings: [nextFinding], patch }
+}
+
+/** Combines the fix of the first finding with those fixes of the same rule that edit other settings. */
+function planBatch(firstFinding: Finding, fixableFindings: readonly Finding[]): FixStep {
+  const batchFindings: [Finding, ...Finding[]] = [firstFinding]
+  const batchEdits = [...(firstFinding.fix?.patch.edits ?? [])]
+  const editedPaths = new PathSet(batchEdits.map(({ path }) => path))
+  for (const finding of fixableFindings) {
+    if (finding === firstFinding || finding.rule !== firstFinding.rule) continue
+    const patch = finding.fix?.patch ?? {}
+    const edits = patch.edits ?? []
+    const conflictsWithBatch = edits.some(({ path }) => editedPaths.overlaps(path))
+    if (conflictsWithBatch || !isBatchablePatch(patch)) continue
+    batchFindings.push(finding)
+    for (const edit of edits) {
+      batchEdits.push(edit)
+      editedPaths.add(edit.path)
+    }
+  }
+  return { findings: batchFindings, patch: { edits: batchEdits } }
+}
+
+/**
+ * A patch can be combined with others if it only edits values and removes no list item, which would shift the
+ * later ones.
+ */
+function isBatchablePatch(patch: ConfigPatch): boolean {
+  const edits = patch.edits ?? []
+  return editsOnlyValues(patch) && !edits.some(removesListItem)
+}
+
+function editsOnlyValues(patch: ConfigPatch): boolean {
+  return Object.keys(patch).every((key) => key === 'edits')
+}
+
+function removesListItem({ op, path }: Edit): boolean {
+  return op === 'unset' && listIndexPattern.test(path.at(-1) ?? '')
+}
+
+/** Applies a step and checks the result. Returns null if the step has no effect or does harm. */
+function tryStep(
+  step: FixStep,
+  before: CheckedConfig,
+  { deriveFindings, applyFix }: { deriveFindings: DeriveFindings; applyFix: ApplyFix },
+): CheckedConfig | null {
+  const configAfter = applyFix(before.config, step.patch)
+  // The patch itself changes something, but the changes that `applyFix` adds may undo that.
+  const hasNoEffect =
+    editsOnlyValues(step.patch) && isSameJson(configAfter.overrides, before.config.overrides)
+  if (hasNoEffect) return null
+  const findingsAfter = deriveFindings(configAfter).findings
+  if (hasNewError(before.findings, findingsAfter)) return null
+  if (hasNewWarningAtFixedSetting(step, before.findings, findingsAfter)) return null
+  return { config: configAfter, findings: findingsAfter }
+}
+
+/**
+ * Checks whether any rule has more errors than before. It compares counts and not paths, because the path of
+ * an old error changes if its item moves in a list.
+ */
+function hasNewError(findingsBefore: readonly Finding[], findingsAfter: readonly Finding[]): boolean {
+  const countsBefore = countErrorsByRule(findingsBefore)
+  for (const [ruleId, countAfter] of countErrorsByRule(findingsAfter)) {
+    if (countAfter > (countsBefore.get(ruleId) ?? 0)) return true
+  }
+  return false
+}
+
+function countErrorsByRule(findings: readonly Finding[]): ReadonlyMap<string, number> {
+  const countsByRule = new Map<string, number>()
+  for (const { rule, severity } of findings) {
+    if (severity === 'error') countsByRule.set(rule, (countsByRule.get(rule) ?? 0) + 1)
+  }
+  return countsByRule
+}
+
+/**
+ * Checks whether a rule that had no finding at all now warns about a setting that the step fixed, or about
+ * one below it. Settings that had an error do not count, because an error hides the warnings that were there
+ * before.
+ */
+function hasNewWarningAtFixedSetting(
+  step: FixStep,
+  findingsBefore: readonly Finding[],
+  findingsAfter: readonly Finding[],
+): boolean {
+  const fixedPaths = new PathSet()
+  for (const { severity, paths } of step.findings) {
+    const [mainPath] = paths
+    if (mainPath && severity !== 'error') fixedPaths.add(mainPath)
+  }
+  const ruleIdsBefore = new Set(findingsBefore.map(({ rule }) => rule))
+  const newWarnings = findingsAfter.filter(
+    ({ rule, severity }) => severity === 'warning' && !ruleIdsBefore.has(rule),
+  )
+  return newWarnings.some(({ paths }) => paths.some((path) => fixedPaths.covers(path)))
 }

@@ -1,8 +1,8 @@
 import { t } from '../../i18n/index.ts'
 import type { Manifest } from '../chart/render/chart.ts'
-import { findCorednsSyncedToHost, readAsWorkload } from '../cluster/topology/workloads.ts'
+import { findCorednsSyncedToHost, readAsWorkload, type Workload } from '../cluster/topology/workloads.ts'
 import type { Config, Release } from '../config.ts'
-import { type Platform, getPlatformFacts } from '../chart/facts/platform.ts'
+import { getPlatformFacts } from '../chart/facts/platform.ts'
 import type { JsonObject } from '../text/json.ts'
 import { isHostNeedMet } from '../cluster/needs/answer-need.ts'
 import {
@@ -37,7 +37,8 @@ export type {
 export { lacksClusterRole } from '../cluster/needs/permissions.ts'
 
 // A host check is something that must exist on the host cluster before the installation, such as a storage
-// class or a Secret. Host facts (the output of kubectl, if the user provided it) tell whether it does.
+// class or a Secret. This file collects all checks for an installation. Host facts (the output of kubectl, if
+// the user provided it) tell whether each is met.
 
 /** The objects of an installation, and the values from which they are rendered. */
 interface Installation {
@@ -49,113 +50,22 @@ interface Installation {
   readonly setUps?: readonly InstallContributions[] | undefined
 }
 
-/**
- * Lists everything that the host cluster needs before the rendered objects can run, drivers and classes
- * first. Each check has `isMet`, which is null if the host facts cannot tell. The list is empty if nothing is
- * rendered.
- * @param imageCopyCommands the commands that copy the images into the user's own registry
- */
-export function listHostChecks(
-  { cluster, release, host: facts }: Pick<Config, 'cluster' | 'release' | 'host'>,
-  installation: Installation,
-  imageCopyCommands = '',
-): readonly AnsweredCheck[] {
-  const { manifests, effective, setUps = [] } = installation
-  // Facts that were read from a virtual cluster say nothing about the host.
-  const host = facts?.isVirtual ? null : facts
-  const objects = manifests.flatMap(({ object }) => (object ? [object] : []))
-  if (objects.length === 0) return []
-
-  // What the pods refer to: registries, service accounts, Secrets and the like.
-  const workloads = objects
-    .map(readAsWorkload)
-    .filter(({ kind, podSpec }) => kind !== 'Pod' && 'containers' in podSpec)
-  const registries = findPrivateRegistries(workloads)
-  const podContext = { release, registry: registries[0]?.host }
-  const mayBeMissing = createMissingObjectFilter(objects, release.name)
-  const podRequirements = [
-    ...listWorkloadAccountChecks(effective, release),
-    ...workloads.flatMap((workload) => listPodReferenceChecks(workload, podContext)),
-    ...objects.flatMap((object) => listAccountPullSecretChecks(object, podContext)),
-  ].filter(mayBeMissing)
-
-  // The objects on the host cluster that settings and set-ups read from.
-  const isInReleaseNamespace = ({ requiredObject }: HostCheck): boolean =>
-    requiredObject.namespace === release.namespace
-  const sourceChecks = [
-    ...listSourceObjectChecks(effective, release),
-    ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effective, { cluster, release }) ?? []),
-  ].filter((check) => !isInReleaseNamespace(check) || mayBeMissing(check))
-  const needsNamespaceFirst =
-    !release.isUpgrade && [...podRequirements, ...sourceChecks].some(isInReleaseNamespace)
-
-  // The platform's usual IngressClass is assumed to exist only if the real ones are unknown.
-  const assumedPlatform = host?.ingressClasses ? null : cluster.platform
-  const hostCoredns = findCorednsSyncedToHost(effective)
-  const allChecks = [
-    ...listStorageChecks(objects, { cluster, host }).filter(mayBeMissing),
-    ...registries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
-    ...(needsNamespaceFirst ? [buildNamespaceCheck(release)] : []),
-    ...podRequirements,
-    ...listRbacBindingChecks(installation, release),
-    ...listNodeLabelChecks([...workloads, ...(hostCoredns ? [hostCoredns] : [])], cluster.platform),
-    ...objects.flatMap((object) => listIngressClassChecks(object, assumedPlatform)).filter(mayBeMissing),
-    ...objects.flatMap(listCustomKindChecks),
-    ...listSyncedKindChecks(effective),
-    ...listTenantWorkloadChecks(effective, cluster.platform).filter(
-      (check) => check.requiredObject.namespace !== null || mayBeMissing(check),
-    ),
-    ...sourceChecks,
-    ...listFreeServiceNameChecks(effective, release),
-    ...listChartDownloadChecks(effective),
-  ]
-  const uniqueChecks = new Map(allChecks.map((check) => [check.id, check])).values()
-  return [...uniqueChecks].map((check) => ({
-    ...check,
-    isMet: isHostNeedMet(host, check.requiredObject, release.namespace),
-  }))
+/** Everything from which the checks are derived. */
+interface CheckInput extends Pick<Config, 'cluster' | 'release'> {
+  readonly installation: Installation
+  readonly hostFacts: Config['host']
+  readonly renderedObjects: readonly JsonObject[]
+  /** The rendered objects that have a pod template. */
+  readonly workloads: readonly Workload[]
+  /**
+   * Returns false if the installation or Kubernetes itself creates the object of a check, so that the check
+   * is needless.
+   */
+  readonly mayBeMissing: (check: HostCheck) => boolean
 }
 
-/**
- * Checks whether the user has to create or change an object outside the values. If any other object is
- * missing, a rule reports an error.
- */
-const isCreatedByUser = ({ kind, namespace }: RequiredHostObject): boolean =>
-  kind === 'Namespace' || kind === 'Node' || kind.endsWith('List') || namespace !== null
-
-/**
- * Checks whether the user still has to verify or fulfil a check. That includes a missing object for which we
- * offer a manifest, because the rule's error does not show it.
- */
-export const isOpenCheck = ({ isMet, requiredObject, help }: AnsweredCheck): boolean =>
-  isMet === null || (!isMet && (isCreatedByUser(requiredObject) || help?.kind === 'manifest'))
-
-/** Returns the checks that the existing checks do not already cover. */
-export const filterUncoveredChecks = (
-  checks: readonly HostCheck[],
-  existingChecks: readonly HostCheck[],
-): readonly HostCheck[] =>
-  checks.filter(
-    (check) =>
-      !existingChecks.some(
-        (existingCheck) =>
-          existingCheck.id === check.id || coversKeys(existingCheck.requiredObject, check.requiredObject),
-      ),
-  )
-
-/**
- * Checks whether two needs are about the same Secret or ConfigMap, and the first includes all keys of the
- * second.
- */
-const coversKeys = (existingNeed: RequiredHostObject, newNeed: RequiredHostObject): boolean =>
-  existingNeed.keys !== undefined &&
-  existingNeed.kind === newNeed.kind &&
-  existingNeed.name === newNeed.name &&
-  existingNeed.namespace === newNeed.namespace &&
-  (newNeed.keys ?? []).every((key) => existingNeed.keys?.includes(key))
-
 /** Objects that every Kubernetes cluster has. */
-const builtInObjects = [
+const builtInObjectIds = [
   'PriorityClass/system-cluster-critical',
   'PriorityClass/system-node-critical',
   'ServiceAccount/default',
@@ -163,52 +73,237 @@ const builtInObjects = [
 ]
 
 /**
- * Returns a predicate for checks whose object could be missing, because neither the chart, Kubernetes nor the
- * control plane creates it.
+ * Lists everything that the host cluster needs before the rendered objects can run, drivers and classes
+ * first. Each check has `isMet`, which is null if the host facts cannot tell. The list is empty if nothing is
+ * rendered.
+ * @param imageCopyCommands the commands that copy the images into the user's own registry
  */
+export function listHostChecks(
+  config: Pick<Config, 'cluster' | 'release' | 'host'>,
+  installation: Installation,
+  imageCopyCommands = '',
+): readonly AnsweredCheck[] {
+  const { cluster, release } = config
+  const renderedObjects = listManifestObjects(installation.manifests)
+  if (renderedObjects.length === 0) return []
+  // Facts that were read from a virtual cluster say nothing about the host cluster.
+  const hostFacts = config.host?.isVirtual ? null : config.host
+  const workloads = renderedObjects.map(readAsWorkload).filter(hasPodTemplate)
+  const mayBeMissing = createMissingObjectFilter(renderedObjects, release.name)
+  const input = { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing }
+
+  const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
+  return [...uniqueChecksById.values()].map((check) => ({
+    ...check,
+    isMet: isHostNeedMet(hostFacts, check.requiredObject, release.namespace),
+  }))
+}
+
+/** Collects the checks in the order in which they are shown. Some may appear twice. */
+function collectChecks(input: CheckInput, imageCopyCommands: string): readonly HostCheck[] {
+  const { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing } = input
+  const privateRegistries = findPrivateRegistries(workloads)
+  const podChecks = listPodChecks(input, privateRegistries[0]?.host)
+  const settingChecks = listChecksForSettings(input)
+  return [
+    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(mayBeMissing),
+    ...privateRegistries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
+    ...listNamespaceChecks(release, [...podChecks, ...settingChecks]),
+    ...podChecks,
+    ...listRbacBindingChecks(installation, release),
+    ...listNodeChecks(input),
+    ...listIngressClassChecks(input),
+    ...renderedObjects.flatMap(listCustomKindChecks),
+    ...listSyncedKindChecks(installation.effective),
+    ...listTenantChecks(input),
+    ...settingChecks,
+    ...listFreeServiceNameChecks(installation.effective, release),
+    ...listChartDownloadChecks(installation.effective),
+  ]
+}
+
+function listManifestObjects(manifests: readonly Manifest[]): JsonObject[] {
+  const objects: JsonObject[] = []
+  for (const { object } of manifests) {
+    if (object) objects.push(object)
+  }
+  return objects
+}
+
+/**
+ * Any object can be read as a workload. This accepts those with a pod template, such as a StatefulSet, and so
+ * not a single Pod.
+ */
+function hasPodTemplate({ kind, podSpec }: Workload): boolean {
+  return kind !== 'Pod' && 'containers' in podSpec
+}
+
+/** Creates a filter for checks whose object neither the chart, Kubernetes nor the control plane creates. */
 function createMissingObjectFilter(
-  objects: readonly JsonObject[],
-  release: string,
+  renderedObjects: readonly JsonObject[],
+  releaseName: string,
 ): (check: HostCheck) => boolean {
-  const providedObjects = new Set([
-    ...builtInObjects,
-    ...objects.map(
-      (object) => `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`,
-    ),
-    `Secret/${release}-certs`,
-    `Secret/vc-${release}`,
-  ])
-  return ({ requiredObject: { kind, name } }) => !providedObjects.has(`${kind}/${name}`)
+  const renderedObjectIds = renderedObjects.map(
+    (object) => `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`,
+  )
+  const controlPlaneSecretIds = [`Secret/${releaseName}-certs`, `Secret/vc-${releaseName}`]
+  const providedObjectIds = new Set([...builtInObjectIds, ...renderedObjectIds, ...controlPlaneSecretIds])
+  return ({ requiredObject: { kind, name } }) => !providedObjectIds.has(`${kind}/${name}`)
+}
+
+/** Requires what the pods refer to, such as service accounts, pull secrets and priority classes. */
+function listPodChecks(input: CheckInput, registryHostname: string | undefined): readonly HostCheck[] {
+  const { release, installation, renderedObjects, workloads, mayBeMissing } = input
+  const releaseAndRegistry = { release, registry: registryHostname }
+  return [
+    ...listTenantAccountChecks(installation.effective, release),
+    ...workloads.flatMap((workload) => listPodReferenceChecks(workload, releaseAndRegistry)),
+    ...renderedObjects.flatMap((object) => listAccountPullSecretChecks(object, releaseAndRegistry)),
+  ].filter(mayBeMissing)
 }
 
 /**
  * Requires the service account of the tenants' pods. The control plane uses this name even if the chart does
  * not create the account.
  */
-function listWorkloadAccountChecks(effective: JsonObject, release: Release): readonly HostCheck[] {
-  if (read.switchAsString(effective, ['privateNodes', 'enabled']) === 'true') return []
-  const name = read.scalarAsString(effective, ['controlPlane', 'advanced', 'workloadServiceAccount', 'name'])
-  return [
-    buildNamespacedObjectCheck('ServiceAccount', name || `vc-workload-${release.name}`, release.namespace),
-  ]
+function listTenantAccountChecks(effectiveValues: JsonObject, release: Release): readonly HostCheck[] {
+  const hasPrivateNodes = read.switchAsString(effectiveValues, ['privateNodes', 'enabled']) === 'true'
+  if (hasPrivateNodes) return []
+  const configuredName = read.scalarAsString(effectiveValues, [
+    'controlPlane',
+    'advanced',
+    'workloadServiceAccount',
+    'name',
+  ])
+  const accountName = configuredName || `vc-workload-${release.name}`
+  return [buildNamespacedObjectCheck('ServiceAccount', accountName, release.namespace)]
 }
 
 /**
- * Requires the namespace. Helm would create it too late for objects that must be in it before the
- * installation.
+ * Requires the objects that settings and set-ups read, such as a Secret that is synced from the host cluster.
  */
-const buildNamespaceCheck = ({ namespace }: Release): HostCheck => ({
-  ...buildClusterObjectCheck('Namespace', namespace),
-  help: {
-    label: t`How to create it`,
-    kind: 'preparation',
-    text: formatCommandText('kubectl create namespace', namespace),
-  },
-})
+function listChecksForSettings({
+  cluster,
+  release,
+  installation,
+  mayBeMissing,
+}: CheckInput): readonly HostCheck[] {
+  const { effective: effectiveValues, setUps = [] } = installation
+  const checks = [
+    ...listSourceObjectChecks(effectiveValues, release),
+    ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
+  ]
+  // An object of the installation can satisfy a check only in the namespace of the release.
+  return checks.filter((check) => !isInReleaseNamespace(check, release) || mayBeMissing(check))
+}
 
-function listIngressClassChecks(object: JsonObject, platform: Platform | null): readonly HostCheck[] {
-  const name = object['kind'] === 'Ingress' ? read.string(object, ['spec', 'ingressClassName']) : ''
-  return name === '' || name === getPlatformFacts(platform).ingressClass
-    ? []
-    : [buildClusterObjectCheck('IngressClass', name)]
+/**
+ * Requires the namespace of a new release if other checks need objects in it. Helm would create it too late
+ * for those.
+ */
+function listNamespaceChecks(release: Release, otherChecks: readonly HostCheck[]): readonly HostCheck[] {
+  if (release.isUpgrade) return []
+  if (!otherChecks.some((check) => isInReleaseNamespace(check, release))) return []
+  const namespaceCheck: HostCheck = {
+    ...buildClusterObjectCheck('Namespace', release.namespace),
+    help: {
+      label: t`How to create it`,
+      kind: 'preparation',
+      text: formatCommandText('kubectl create namespace', release.namespace),
+    },
+  }
+  return [namespaceCheck]
+}
+
+function isInReleaseNamespace({ requiredObject }: HostCheck, release: Release): boolean {
+  return requiredObject.namespace === release.namespace
+}
+
+/**
+ * Requires the node labels that the pods select, including those of CoreDNS if its pods run on the host
+ * cluster.
+ */
+function listNodeChecks({ cluster, installation, workloads }: CheckInput): readonly HostCheck[] {
+  const corednsWorkload = findCorednsSyncedToHost(installation.effective)
+  const allWorkloads = corednsWorkload ? [...workloads, corednsWorkload] : workloads
+  return listNodeLabelChecks(allWorkloads, cluster.platform)
+}
+
+function listIngressClassChecks({
+  cluster,
+  hostFacts,
+  renderedObjects,
+  mayBeMissing,
+}: CheckInput): readonly HostCheck[] {
+  // The platform's usual IngressClass is assumed to exist only if the real ones are unknown.
+  const assumedPlatform = hostFacts?.ingressClasses ? null : cluster.platform
+  const assumedClassName = getPlatformFacts(assumedPlatform).ingressClass
+  return renderedObjects
+    .filter((object) => object['kind'] === 'Ingress')
+    .map((ingress) => read.string(ingress, ['spec', 'ingressClassName']))
+    .filter((className) => className !== '' && className !== assumedClassName)
+    .map((className) => buildClusterObjectCheck('IngressClass', className))
+    .filter(mayBeMissing)
+}
+
+/**
+ * Requires what the tenants' workloads need. Only a cluster-scoped object is left out if the installation
+ * provides it.
+ */
+function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): readonly HostCheck[] {
+  return listTenantWorkloadChecks(installation.effective, cluster.platform).filter((check) => {
+    const isClusterScoped = check.requiredObject.namespace === null
+    return !isClusterScoped || mayBeMissing(check)
+  })
+}
+
+/**
+ * Checks whether the user still has to verify or fulfil a check. An unmet check does not always count: a
+ * missing class or driver that the values name is reported as an error by a lint rule instead.
+ */
+export function isOpenCheck({ isMet, requiredObject, help }: AnsweredCheck): boolean {
+  if (isMet === null) return true
+  if (isMet) return false
+  // An error of a lint rule would not show the manifest that we offer for the missing object.
+  const offersManifest = help?.kind === 'manifest'
+  return offersManifest || needsChangeOutsideValues(requiredObject)
+}
+
+/**
+ * Checks whether the user has to create an object on the host cluster, or change one, such as by labelling a
+ * node.
+ */
+function needsChangeOutsideValues({ kind, namespace }: RequiredHostObject): boolean {
+  // A kind such as `StorageClassList` asks for any StorageClass.
+  const acceptsAnyName = kind.endsWith('List')
+  const isNamespaced = namespace !== null
+  return kind === 'Namespace' || kind === 'Node' || acceptsAnyName || isNamespaced
+}
+
+/** Returns the new checks, without those that an existing check already covers. */
+export function filterUncoveredChecks(
+  newChecks: readonly HostCheck[],
+  existingChecks: readonly HostCheck[],
+): readonly HostCheck[] {
+  return newChecks.filter(
+    (newCheck) => !existingChecks.some((existingCheck) => coversCheck(existingCheck, newCheck)),
+  )
+}
+
+/**
+ * A check covers another if it has the same ID, or requires the same Secret or ConfigMap with at least the
+ * same keys.
+ */
+function coversCheck(existingCheck: HostCheck, newCheck: HostCheck): boolean {
+  if (existingCheck.id === newCheck.id) return true
+  const existingObject = existingCheck.requiredObject
+  const newObject = newCheck.requiredObject
+  const isSameObject =
+    existingObject.kind === newObject.kind &&
+    existingObject.name === newObject.name &&
+    existingObject.namespace === newObject.namespace
+  const existingKeys = existingObject.keys
+  if (!isSameObject || existingKeys === undefined) return false
+  const newKeys = newObject.keys ?? []
+  return newKeys.every((key) => existingKeys.includes(key))
 }

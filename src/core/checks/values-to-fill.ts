@@ -8,46 +8,123 @@ import { formatPath, getAtPath } from '../text/values/tree.ts'
 import { findOmittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
 import { findEnvVariableName } from '../text/values/variable-at.ts'
 
-// Finds the values that the user still has to enter before a configuration can be installed.
+// Finds the values that the user still has to fill in before a configuration can be installed. In this file,
+// the effective values are the user's values merged with the chart defaults.
 
-/** A value that only the user knows and that is still missing, such as the address of the API. */
+/** A value that only the user knows and has not entered yet, such as the address of the API. */
 export interface ValueToFill {
   readonly path: Path
-  /** The name of its field. */
+  /** The name of its form field. */
   readonly title: string
   /** What to enter. */
   readonly help: string
 }
 
 /**
- * Finds the values that only a comment of the file asks for, such as `# defaultImageRegistry: TO FILL IN, the
- * registry that mirrors all images`.
- * @param effective the user's values merged with the chart defaults
+ * Every comment about a value that the page's URL left out contains this phrase. The comments are defined in
+ * `left-out.ts`.
  */
-export function findMarkedValues(effective: JsonObject, text: string): readonly ValueToFill[] {
-  const requestsByPath = new Map(optionalUserInputs.map((request) => [formatPath(request.path), request]))
-  // `words` is the description in a comment. `leftOutTodoText` marks a setting that the page's URL left out;
-  // those are added below.
-  const commentedValues = findTodoComments(text)
-    .filter(({ path, words }) => words !== leftOutTodoText && isEmptyValue(getAtPath(effective, path)))
-    .map(({ path, words }) => {
-      const { title, help } = requestsByPath.get(formatPath(path)) ?? {}
-      return { path, title: title?.() ?? formatTitle(path, words), help: help?.() ?? '' }
-    })
-  const markedValues = [...commentedValues, ...findValuesOmittedFromUrl(text)]
-  if (markedValues.length === 0) return []
-  const alreadyReportedPaths = new Set(findMissingUserInputs(effective).map(({ path }) => formatPath(path)))
-  return markedValues.filter(({ path }) => !alreadyReportedPaths.has(formatPath(path)))
+const leftOutCommentPhrase = 'the address lacks'
+
+/** Matches `HTTP_PROXY` and `HTTPS_PROXY`, in upper or lower case. */
+const proxyVariablePattern = /^https?_proxy$/i
+
+/**
+ * Lists all values to fill in: those that other settings require, secrets that were replaced by a
+ * placeholder, and those that a comment in the values file asks for.
+ */
+export function findValuesToFill(effectiveValues: JsonObject, fileText: string): readonly ValueToFill[] {
+  return [
+    ...findRequiredValuesToFill(effectiveValues),
+    ...findSecretsToFill(effectiveValues),
+    ...findMarkedValues(effectiveValues, fileText),
+  ]
+}
+
+function findRequiredValuesToFill(effectiveValues: JsonObject): readonly ValueToFill[] {
+  return findMissingUserInputs(effectiveValues).map(({ path, title, help }) => ({
+    path,
+    title: title(),
+    help: help(),
+  }))
 }
 
 /**
- * If the file was restored from the page's URL, finds the settings that the URL left out. A chart default
- * does not count as filling them in, so only the file's own values are read.
+ * Finds the secrets that were replaced by a placeholder. All proxy variables share one form field, so only
+ * the first of them is listed.
  */
-function findValuesOmittedFromUrl(text: string): readonly ValueToFill[] {
-  // The comment that lists these settings has this phrase. Searching for it saves parsing most files.
-  const values = text.includes('the address lacks') ? parseValuesDocumentCached(text)?.values : undefined
-  return (values ? listSettingsMissingFromUrl(text, values) : []).map(({ path, isPartial }) => ({
+function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] {
+  const secretsToFill: ValueToFill[] = []
+  let isProxyListed = false
+  for (const path of findOmittedSecrets(effectiveValues)) {
+    const variableName = findEnvVariableName(effectiveValues, path)
+    const isProxyVariable = proxyVariablePattern.test(variableName ?? '')
+    if (!isProxyVariable) {
+      const location = variableName ?? formatPath(path)
+      secretsToFill.push({
+        path,
+        title: t`Password, token or key`,
+        help: t`Replace ${secretPlaceholder} in ${location}`,
+      })
+    } else if (!isProxyListed) {
+      isProxyListed = true
+      secretsToFill.push({
+        path,
+        title: t`Password of the proxy`,
+        help: t`Replace ${secretPlaceholder} in the address of the HTTP proxy, on Start`,
+      })
+    }
+  }
+  return secretsToFill
+}
+
+/**
+ * Finds the values that only a comment in the values file asks for, and no other setting requires. That is
+ * either a to-do comment, or a comment on a value that the page's URL left out.
+ */
+export function findMarkedValues(effectiveValues: JsonObject, fileText: string): readonly ValueToFill[] {
+  const valuesToFill = [...findTodoValues(effectiveValues, fileText), ...findValuesLeftOutOfUrl(fileText)]
+  if (valuesToFill.length === 0) return []
+  const requiredPaths = new Set(findMissingUserInputs(effectiveValues).map(({ path }) => formatPath(path)))
+  return valuesToFill.filter(({ path }) => !requiredPaths.has(formatPath(path)))
+}
+
+/**
+ * Finds the empty values that have a to-do comment, such as `# defaultImageRegistry: TO FILL IN, the registry
+ * that mirrors all images`.
+ */
+function findTodoValues(effectiveValues: JsonObject, fileText: string): readonly ValueToFill[] {
+  const knownInputsByPath = new Map(optionalUserInputs.map((input) => [formatPath(input.path), input]))
+  const valuesToFill: ValueToFill[] = []
+  for (const comment of findTodoComments(fileText)) {
+    const { path } = comment
+    const description = comment.words
+    // `findValuesLeftOutOfUrl` reports these.
+    const isLeftOutOfUrl = description === leftOutTodoText
+    if (isLeftOutOfUrl || !isEmptyValue(getAtPath(effectiveValues, path))) continue
+    const knownInput = knownInputsByPath.get(formatPath(path))
+    const title = knownInput?.title() ?? formatTitle(path, description)
+    valuesToFill.push({ path, title, help: knownInput?.help() ?? '' })
+  }
+  return valuesToFill
+}
+
+/** Returns the description with a capital first letter, or the path if there is no description. */
+function formatTitle(path: Path, description: string): string {
+  if (description === '') return formatPath(path)
+  return description.charAt(0).toUpperCase() + description.slice(1)
+}
+
+/**
+ * If the file was restored from the page's URL, finds the values that the URL left out. A chart default does
+ * not count as filling them in, so only the file's own values are read.
+ */
+function findValuesLeftOutOfUrl(fileText: string): readonly ValueToFill[] {
+  // This quick test saves parsing most files.
+  if (!fileText.includes(leftOutCommentPhrase)) return []
+  const fileValues = parseValuesDocumentCached(fileText)?.values
+  if (!fileValues) return []
+  return listSettingsMissingFromUrl(fileText, fileValues).map(({ path, isPartial }) => ({
     path,
     title: formatPath(path),
     help: isPartial
@@ -57,64 +134,17 @@ function findValuesOmittedFromUrl(text: string): readonly ValueToFill[] {
 }
 
 /**
- * Finds the secrets that were replaced by a placeholder. All proxy variables share one form field, so they
- * count as one value.
+ * Sets `isValueToFill` on each finding whose main setting, which is its first path, is a value to fill in.
  */
-function findSecretsToFill(effective: JsonObject): readonly ValueToFill[] {
-  const paths = findOmittedSecrets(effective)
-  const proxyPaths = paths.filter((path) =>
-    /^https?_proxy$/i.test(findEnvVariableName(effective, path) ?? ''),
-  )
-  const [firstProxyPath, ...otherProxyPaths] = proxyPaths
-  return paths
-    .filter((path) => !otherProxyPaths.includes(path))
-    .map((path) =>
-      path === firstProxyPath
-        ? {
-            path,
-            title: t`Password of the proxy`,
-            help: t`Replace ${secretPlaceholder} in the address of the HTTP proxy, on Start`,
-          }
-        : {
-            path,
-            title: t`Password, token or key`,
-            help: t`Replace ${secretPlaceholder} in ${findEnvVariableName(effective, path) ?? formatPath(path)}`,
-          },
-    )
-}
-
-/**
- * Lists everything that the user still has to fill in: values that other settings need, secrets that a link
- * omitted, and values that a comment asks for.
- */
-export function findValuesToFill(effective: JsonObject, text: string): readonly ValueToFill[] {
-  return [
-    ...findMissingUserInputs(effective).map(({ path, title, help }) => ({
-      path,
-      title: title(),
-      help: help(),
-    })),
-    ...findSecretsToFill(effective),
-    ...findMarkedValues(effective, text),
-  ]
-}
-
-/** Sets `isValueToFill` on the findings that only say that one of these values is missing. */
 export function markAsMissing<Finding extends { readonly paths: readonly Path[] }>(
   findings: readonly Finding[],
   valuesToFill: readonly ValueToFill[],
 ): readonly (Finding & { readonly isValueToFill?: boolean })[] {
-  const missingPaths = new Set(valuesToFill.map(({ path }) => formatPath(path)))
-  return missingPaths.size === 0
-    ? findings
-    : findings.map((finding) => {
-        const [path] = finding.paths
-        return path !== undefined && missingPaths.has(formatPath(path))
-          ? { ...finding, isValueToFill: true }
-          : finding
-      })
+  if (valuesToFill.length === 0) return findings
+  const pathsToFill = new Set(valuesToFill.map(({ path }) => formatPath(path)))
+  return findings.map((finding) => {
+    const [mainPath] = finding.paths
+    const isValueToFill = mainPath !== undefined && pathsToFill.has(formatPath(mainPath))
+    return isValueToFill ? { ...finding, isValueToFill: true } : finding
+  })
 }
-
-/** Returns the description from a "TO FILL IN" comment (`words`) as a title, or the path if there is none. */
-const formatTitle = (path: Path, words: string): string =>
-  words === '' ? formatPath(path) : words.charAt(0).toUpperCase() + words.slice(1)

@@ -2,10 +2,11 @@ import { toGoStringOrEmpty, isTruthyInGo } from '../../text/go/print.ts'
 import { type NetworkParts, type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as nextMinorChart } from './v0.21.ts'
-import { type ComponentTag, createComponentContainers } from './v0.24.ts'
-import { createCoreDnsTemplate } from './v0.25.ts'
 import { whenTruthy } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import type { ComponentTag } from './templates/component-containers.ts'
+import { createComponentContainers } from './templates/component-containers.ts'
+import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 
 // The templates of vCluster chart 0.20, written as their differences from chart 0.21.
 

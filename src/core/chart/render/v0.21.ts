@@ -1,58 +1,54 @@
-import { type NetworkParts, type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { emulateToYamlItems } from './templates/helm-idioms.ts'
-import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.22.ts'
-import { createCoreDnsTemplate } from './v0.25.ts'
+import { deriveOlderChart } from './context.ts'
 import { whenTruthy, whenAny } from './templates/conditions.ts'
+import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
+import { emulateToYamlItems } from './templates/helm-idioms.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { mergeSpecWithoutTemplating } from './templates/routes.ts'
+import { chart as newerChart } from './v0.22.ts'
 
-// The templates of vCluster chart 0.21, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.21, written as their differences from chart 0.22.
 
-// The Ingress spec is not a template.
-const networkParts = { buildIngressSpec: mergeSpecWithoutTemplating } satisfies Partial<NetworkParts>
+const newerParts = newerChart.versionSpecific
 
-// The roles have no rules for cert-manager yet.
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    certificates: null,
-    issuers: null,
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    customResourceDefinitions: grantRulesWhen(
-      whenAny(
-        whenTruthy('integrations.kubeVirt.enabled'),
-        whenTruthy('integrations.externalSecrets.enabled'),
-        whenTruthy('sync.toHost.customResources'),
-        whenTruthy('sync.fromHost.customResources'),
-      ),
-      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
+// Chart 0.21 has no cert-manager integration, so `null` removes its entries from the three RBAC tables.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, { certificates: null, issuers: null })
+
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  // This is the rule of chart 0.22, without cert-manager among its conditions.
+  customResourceDefinitions: grantRulesWhen(
+    whenAny(
+      whenTruthy('integrations.kubeVirt.enabled'),
+      whenTruthy('integrations.externalSecrets.enabled'),
+      whenTruthy('sync.toHost.customResources'),
+      whenTruthy('sync.fromHost.customResources'),
     ),
-    clusterIssuers: null,
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    { clusterIssuers: null },
+    buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
   ),
-} satisfies Partial<RbacParts>
+  clusterIssuers: null,
+})
 
-// In templates/statefulset.yaml, added volumes are not templates.
-const workloadParts = {
-  buildAddedVolumes: (context) =>
-    emulateToYamlItems(context.getValue('controlPlane.statefulSet.persistence.addVolumes')),
-} satisfies Partial<WorkloadParts>
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  clusterIssuers: null,
+})
 
-/** Chart 0.21, as changes to 0.22. */
-export const chart = deriveOlderChart(newer, {
+export const chart = deriveOlderChart(newerChart, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
+      // Only this label differs from chart 0.22, where it is `vcluster-kube-dns`.
       label: 'kube-dns',
       scheduling: ['affinity', 'tolerations', 'topologySpreadConstraints'],
+      // CoreDNS serves no DNS zone besides `cluster.local`.
       zones: () => '',
     }),
   },
-  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    // Chart 0.21 passes neither the user's Ingress spec nor the user's volumes through Helm's `tpl`.
+    buildIngressSpec: mergeSpecWithoutTemplating,
+    buildAddedVolumes: (context) =>
+      emulateToYamlItems(context.getValue('controlPlane.statefulSet.persistence.addVolumes')),
+  },
 })

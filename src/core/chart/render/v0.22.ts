@@ -1,42 +1,41 @@
-import { type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { chart as newer } from './v0.23.ts'
-import { createComponentContainers, createHostVersionTagChooser } from './v0.24.ts'
-import { createCoreDnsTemplate } from './v0.25.ts'
+import { deriveOlderChart } from './context.ts'
+import { createComponentContainers, preferHostVersionToDefaultTag } from './templates/component-containers.ts'
+import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { chart as newerChart } from './v0.23.ts'
 
-// The templates of vCluster chart 0.22, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.22, written as their differences from chart 0.23.
 
-// The ClusterRole has no rules for syncing ConfigMaps and Secrets from the host yet.
-const rbacParts = {
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    configMapsFromHost: null,
-    secretsFromHost: null,
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    {
-      configMapsFromHost: null,
-      secretsFromHost: null,
-    },
-  ),
-} satisfies Partial<RbacParts>
+const newerParts = newerChart.versionSpecific
 
-// templates/_init-containers.tpl has another default tag.
-const workloadParts = {
-  buildKubernetesInitContainers: createComponentContainers(createHostVersionTagChooser('v1.31.1')),
-} satisfies Partial<WorkloadParts>
+// Chart 0.22 cannot sync ConfigMaps and Secrets from the host cluster, so `null` removes their entries from
+// both RBAC tables.
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  configMapsFromHost: null,
+  secretsFromHost: null,
+})
 
-/** Chart 0.22, as changes to 0.23. */
-export const chart = deriveOlderChart(newer, {
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  configMapsFromHost: null,
+  secretsFromHost: null,
+})
+
+// The images of the Kubernetes components have an older default tag than in chart 0.23.
+const chooseImageTag = preferHostVersionToDefaultTag('v1.31.1')
+
+export const chart = deriveOlderChart(newerChart, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
       label: 'vcluster-kube-dns',
       scheduling: ['affinity', 'tolerations', 'topologySpreadConstraints'],
+      // Unlike in chart 0.23, CoreDNS serves no DNS zone besides `cluster.local`, whatever the cluster domain
+      // is.
       zones: () => '',
     }),
   },
-  versionSpecific: { ...rbacParts, ...workloadParts },
+  versionSpecific: {
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    buildKubernetesInitContainers: createComponentContainers(chooseImageTag),
+  },
 })

@@ -1,27 +1,24 @@
-import { type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.24.ts'
+import { deriveOlderChart } from './context.ts'
 import { whenTruthy } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { chart as newerChart } from './v0.24.ts'
 
-// The templates of vCluster chart 0.23, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions.
+// The Helm templates of vCluster chart 0.23, written as their differences from chart 0.24.
 
-const rbacParts = {
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    // This reproduces a bug in the chart: the group should be node.k8s.io, so the rule grants nothing.
-    runtimeClasses: grantRulesWhen(
-      whenTruthy('sync.fromHost.runtimeClasses.enabled'),
-      buildPolicyRule('nodes.k8s.io', ['runtimeclasses'], rbacVerbs.getWatchList),
-    ),
-  }),
-} satisfies Partial<RbacParts>
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerChart.versionSpecific.clusterRoleRules, {
+  // This replaces the rule of chart 0.24 to reproduce a bug: the group should be node.k8s.io, so the rule
+  // grants nothing.
+  runtimeClasses: grantRulesWhen(
+    whenTruthy('sync.fromHost.runtimeClasses.enabled'),
+    buildPolicyRule('nodes.k8s.io', ['runtimeclasses'], rbacVerbs.getWatchList),
+  ),
+})
 
-// templates/statefulset.yaml does not validate any values yet.
-const workloadParts = { valueValidators: [] } satisfies Partial<WorkloadParts>
-
-/** Chart 0.23, as changes to 0.24. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...rbacParts, ...workloadParts },
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: {
+    clusterRoleRules,
+    // In chart 0.23, templates/statefulset.yaml validates no values.
+    valueValidators: [],
+  },
 })

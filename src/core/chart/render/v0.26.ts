@@ -1,83 +1,77 @@
 import { toGoStringOrEmpty, isTruthyInGo } from '../../text/go/print.ts'
-import {
-  type NetworkParts,
-  type RbacParts,
-  type TemplateContext,
-  type WorkloadParts,
-  deriveOlderChart,
-} from './context.ts'
-import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { buildSleepModeWakePorts } from './templates/services.ts'
-import { hostNodeRules, createCustomResourceRules } from './templates/shared-rules.ts'
-import { chart as newer } from './v0.27.ts'
-import { buildKonnectivityPorts } from './v0.30.ts'
+import { type TemplateContext, deriveOlderChart } from './context.ts'
 import { whenTruthy, whenAll } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { fullCoreResourceRules } from './templates/role-rules.ts'
+import { buildSleepModeWakePorts } from './templates/services.ts'
+import { createCustomResourceRules } from './templates/shared-rules.ts'
+import { chart as newerChart } from './v0.27.ts'
+import { buildKonnectivityPorts } from './v0.30.ts'
 
-// The templates of vCluster chart 0.26, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
+// The Helm templates of vCluster chart 0.26, written as their differences from chart 0.27.
 
-// The Service has three ports for konnectivity.
+const newerParts = newerChart.versionSpecific
 
-const ports = { 'kon-agent': 8132, 'kon-admin': 8133, 'kon-health': 8134 }
+/** The Service has three ports for konnectivity, whereas charts 0.27 to 0.30 have one. */
+const konnectivityPortsByName = { 'kon-agent': 8132, 'kon-admin': 8133, 'kon-health': 8134 }
 
-const networkParts = {
-  buildExtraServicePorts: (context) => [
-    ...buildKonnectivityPorts(context, ports),
-    ...buildSleepModeWakePorts(context),
-  ],
-} satisfies Partial<NetworkParts>
+const externalSecretsApiGroup = 'external-secrets.io'
+const externalSecretsSyncPath = 'integrations.externalSecrets.sync'
+const whenExternalSecretsEnabled = whenTruthy('integrations.externalSecrets.enabled')
 
-// The Role grants full rights even with private nodes, and the keys of custom resources have no `/version`
-// suffix to remove.
-
-const externalSecretsGroup = 'external-secrets.io'
-const syncSection = 'integrations.externalSecrets.sync'
-const hasExternalSecrets = whenTruthy('integrations.externalSecrets.enabled')
-const useWholeKey = (key: string): string => key
-
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    core: () => hostNodeRules,
-    externalSecrets: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.externalSecrets.enabled`)),
-      buildPolicyRule(externalSecretsGroup, ['externalsecrets'], rbacVerbs.all),
-    ),
-    secretStores: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.stores.enabled`)),
-      buildPolicyRule(externalSecretsGroup, ['secretstores'], rbacVerbs.all),
-    ),
-    customResources: createCustomResourceRules('sync.toHost.customResources', rbacVerbs.all, useWholeKey),
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  // Chart 0.27 grants fewer rights if the nodes are private. Chart 0.26 always grants all of them.
+  coreResources: () => fullCoreResourceRules,
+  // Unlike in chart 0.27, this rule has a switch of its own.
+  externalSecrets: grantRulesWhen(
+    whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.externalSecrets.enabled`)),
+    buildPolicyRule(externalSecretsApiGroup, ['externalsecrets'], rbacVerbs.all),
+  ),
+  // Chart 0.27 also accepts the switch `toHost.stores.enabled`.
+  secretStores: grantRulesWhen(
+    whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.stores.enabled`)),
+    buildPolicyRule(externalSecretsApiGroup, ['secretstores'], rbacVerbs.all),
+  ),
+  // In chart 0.26, the key of a custom resource has no `/version` suffix to remove.
+  customResources: createCustomResourceRules('sync.toHost.customResources', rbacVerbs.all, {
+    hasVersionSuffix: false,
   }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    clusterSecretStores: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.clusterStores.enabled`)),
-      buildPolicyRule(externalSecretsGroup, ['clustersecretstores'], rbacVerbs.getListWatch),
-    ),
-    customResources: createCustomResourceRules(
-      'sync.fromHost.customResources',
-      rbacVerbs.getListWatch,
-      useWholeKey,
-    ),
-  }),
-} satisfies Partial<RbacParts>
+})
 
-/** Ports `vcluster.k8s.image.tag`: the image includes node binaries only if private nodes import them. */
-function formatKubernetesTag(context: TemplateContext): string {
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  // Chart 0.27 also accepts the switch `fromHost.clusterStores.enabled`.
+  clusterSecretStores: grantRulesWhen(
+    whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.clusterStores.enabled`)),
+    buildPolicyRule(externalSecretsApiGroup, ['clustersecretstores'], rbacVerbs.getListWatch),
+  ),
+  customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch, {
+    hasVersionSuffix: false,
+  }),
+})
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    buildExtraServicePorts: (context) => [
+      ...buildKonnectivityPorts(context, konnectivityPortsByName),
+      ...buildSleepModeWakePorts(context),
+    ],
+    formatKubernetesImageTag,
+  },
+})
+
+/**
+ * Reproduces the Helm helper `vcluster.k8s.image.tag`. The `-full` image includes the binaries for nodes.
+ * Chart 0.27 uses it for all private nodes, and chart 0.26 only if they import these binaries.
+ */
+function formatKubernetesImageTag(context: TemplateContext): string {
   const version = context.getValue('controlPlane.distro.k8s.version')
   const needsFullImage =
     isTruthyInGo(context.getValue('privateNodes.enabled')) &&
     isTruthyInGo(context.getValue('privateNodes.importNodeBinaries'))
   const tag = isTruthyInGo(version) ? version : context.getValue('controlPlane.distro.k8s.image.tag')
-  return `${toGoStringOrEmpty(tag)}${needsFullImage ? '-full' : ''}`
+  const suffix = needsFullImage ? '-full' : ''
+  return `${toGoStringOrEmpty(tag)}${suffix}`
 }
-
-// templates/_init-containers.tpl
-const workloadParts = { formatKubernetesImageTag: formatKubernetesTag } satisfies Partial<WorkloadParts>
-
-/** Chart 0.26, as changes to 0.27. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
-})

@@ -1,14 +1,11 @@
+import type { PolicyRule } from 'kubernetes-types/rbac/v1'
 import { isTruthyInGo } from '../../text/go/print.ts'
 import { isObject } from '../../text/json.ts'
-import {
-  type NetworkParts,
-  type PolicyRulesBuilder,
-  type RbacParts,
-  type WorkloadParts,
-  type Template,
-  deriveOlderChart,
-} from './context.ts'
+import { type Template, type TemplateContext, deriveOlderChart } from './context.ts'
+import { whenTruthy, whenAny } from './templates/conditions.ts'
+import { renderConfigYaml } from './templates/config-secret.ts'
 import { etcdStatefulSetTemplate } from './templates/etcd.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import {
   renderUserRules,
   buildPolicyRule,
@@ -21,96 +18,90 @@ import {
   etcdServiceTemplate,
   headlessServiceTemplate,
 } from './templates/services.ts'
-import { renderConfigYaml, controlPlaneTemplate } from './templates/statefulset.ts'
-import { chart as newer } from './v0.28.ts'
-import { whenTruthy, whenAny } from './templates/conditions.ts'
-import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildControlPlaneWorkload, runValueValidators } from './templates/statefulset.ts'
+import { chart as newerChart } from './v0.28.ts'
 
-// The templates of vCluster chart 0.27, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature, and `after` inserts one.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.27, written as their differences from chart 0.28. It has two
+// experimental features that chart 0.28 dropped: generic sync, and the isolated control plane, whose pods can
+// run in another cluster.
 
-// With a headless isolated control plane, the control plane's pods run in another cluster.
-const networkParts = {
-  deploysControlPlanePods: (context) =>
-    !isTruthyInGo(context.getValue('experimental.isolatedControlPlane.headless')),
-} satisfies Partial<NetworkParts>
+const newerParts = newerChart.versionSpecific
 
-// templates/_rbac.tpl, vcluster.generic.roleExtraRules and clusterRoleExtraRules
+const whenControlPlaneIsolated = whenTruthy('experimental.isolatedControlPlane.enabled')
 
-/** Returns the extra rules that the user has configured for generic sync. */
-const createGenericSyncRules =
-  (kind: 'role' | 'clusterRole'): PolicyRulesBuilder =>
-  (context) => {
-    const section = context.getValue(`experimental.genericSync.${kind}`)
-    return isObject(section) ? renderUserRules(section['extraRules']) : []
-  }
-
-// The roles have rules for generic sync and for the isolated control plane.
-
-const isIsolated = whenTruthy('experimental.isolatedControlPlane.enabled')
-const genericClusterRules = createGenericSyncRules('clusterRole')
-
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    endpoints: grantRulesWhen(
-      whenAny(
-        whenTruthy('sync.toHost.endpoints.enabled'),
-        whenTruthy('experimental.isolatedControlPlane.headless'),
-      ),
-      buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.patchAndUpdate]),
-    ),
-    genericSync: { after: 'plugins', add: createGenericSyncRules('role') },
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    isolatedNodes: {
-      after: 'nodes',
-      add: grantRulesWhen(isIsolated, buildPolicyRule(coreApiGroup, ['nodes'], rbacVerbs.getWatchList)),
-    },
-    genericSync: { after: 'plugins', add: genericClusterRules },
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    {
-      genericSync: { after: 'plugins', add: (context) => genericClusterRules(context).length > 0 },
-      isolatedControlPlane: { after: 'storageClassesToHost', add: isIsolated },
-    },
+// In these RBAC tables, an entry with `after` is inserted after the named one. Any other entry replaces that
+// of chart 0.28.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  endpoints: grantRulesWhen(
+    whenAny(whenTruthy('sync.toHost.endpoints.enabled'), isControlPlaneRemote),
+    buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.patchAndUpdate]),
   ),
-} satisfies Partial<RbacParts>
+  genericSync: { after: 'plugins', add: (context) => readGenericSyncRules(context, 'role') },
+})
 
-// templates/statefulset.yaml, etcd-statefulset.yaml
-const workloadParts = {
-  computeConfigHash: ({ values, encodings }) => encodings.sha256(encodings.base64(renderConfigYaml(values))),
-  etcdProbePaths: { liveness: '/health', startup: '/health' },
-} satisfies Partial<WorkloadParts>
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  isolatedControlPlane: {
+    after: 'nodes',
+    add: grantRulesWhen(
+      whenControlPlaneIsolated,
+      buildPolicyRule(coreApiGroup, ['nodes'], rbacVerbs.getWatchList),
+    ),
+  },
+  genericSync: { after: 'plugins', add: (context) => readGenericSyncRules(context, 'clusterRole') },
+})
+
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  genericSync: {
+    after: 'plugins',
+    add: (context) => readGenericSyncRules(context, 'clusterRole').length > 0,
+  },
+  isolatedControlPlane: { after: 'storageClassesToHost', add: whenControlPlaneIsolated },
+})
+
+export const chart = deriveOlderChart(newerChart, {
+  templates: {
+    'etcd-headless-service.yaml': skipIfControlPlaneRemote(etcdHeadlessServiceTemplate),
+    'etcd-service.yaml': skipIfControlPlaneRemote(etcdServiceTemplate),
+    'etcd-statefulset.yaml': skipIfControlPlaneRemote(etcdStatefulSetTemplate),
+    'headless-service.yaml': skipIfControlPlaneRemote(headlessServiceTemplate),
+    'statefulset.yaml': (context) => {
+      // The values are validated even if the control plane is remote.
+      runValueValidators(context)
+      return isControlPlaneRemote(context) ? [] : [buildControlPlaneWorkload(context)]
+    },
+  },
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    deploysControlPlanePods: (context) => !isControlPlaneRemote(context),
+    // The hash that restarts the control plane covers all values, whereas later charts leave some out.
+    computeConfigHash: ({ values, encodings }) =>
+      encodings.sha256(encodings.base64(renderConfigYaml(values))),
+    etcdProbePaths: { liveness: '/health', startup: '/health' },
+  },
+})
 
 /**
- * Wraps a template so that it renders nothing if the control plane runs elsewhere
- * (`experimental.isolatedControlPlane.headless`).
+ * Checks whether the pods of the control plane run in another cluster. The chart calls this "headless", which
+ * has nothing to do with headless Services.
  */
-const skipIfHeadless =
-  (template: Template): Template =>
-  (context) =>
-    isTruthyInGo(context.getValue('experimental.isolatedControlPlane.headless')) ? [] : template(context)
-
-// templates/statefulset.yaml validates the values even if the control plane runs elsewhere.
-
-const controlPlaneUnlessHeadless = skipIfHeadless(controlPlaneTemplate)
-
-const checkedStatefulSet: Template = (context) => {
-  for (const check of context.versionSpecific.valueValidators) check(context)
-  return controlPlaneUnlessHeadless(context)
+function isControlPlaneRemote(context: TemplateContext): boolean {
+  return isTruthyInGo(context.getValue('experimental.isolatedControlPlane.headless'))
 }
 
-/** Chart 0.27, as changes to 0.28. */
-export const chart = deriveOlderChart(newer, {
-  templates: {
-    'etcd-headless-service.yaml': skipIfHeadless(etcdHeadlessServiceTemplate),
-    'etcd-service.yaml': skipIfHeadless(etcdServiceTemplate),
-    'etcd-statefulset.yaml': skipIfHeadless(etcdStatefulSetTemplate),
-    'headless-service.yaml': skipIfHeadless(headlessServiceTemplate),
-    'statefulset.yaml': checkedStatefulSet,
-  },
-  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
-})
+function skipIfControlPlaneRemote(template: Template): Template {
+  return (context) => (isControlPlaneRemote(context) ? [] : template(context))
+}
+
+/**
+ * Reads the RBAC rules that the user has added for generic sync. Ports the Helm helpers
+ * `vcluster.generic.roleExtraRules` and `clusterRoleExtraRules`.
+ */
+function readGenericSyncRules(
+  context: TemplateContext,
+  roleKey: 'role' | 'clusterRole',
+): readonly PolicyRule[] {
+  const roleSettings = context.getValue(`experimental.genericSync.${roleKey}`)
+  return isObject(roleSettings) ? renderUserRules(roleSettings['extraRules']) : []
+}

@@ -1,73 +1,69 @@
 import { isTruthyInGo, printAndParseInQuotes } from '../../text/go/print.ts'
-import { type NetworkParts, type RbacParts, type TemplateContext, deriveOlderChart } from './context.ts'
-import { emulateUnquotedValue } from './templates/helm-idioms.ts'
-import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.29.ts'
+import { type TemplateContext, deriveOlderChart } from './context.ts'
 import { whenTruthy, whenAny, alwaysTrue, whenAll } from './templates/conditions.ts'
+import { emulateUnquotedValue } from './templates/helm-idioms.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { chart as newerChart } from './v0.29.ts'
 
-// The templates of vCluster chart 0.28, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
+// The Helm templates of vCluster chart 0.28, written as their differences from chart 0.29.
 
-// The quota, the limit range and the network policy can be in another namespace, and `vcluster.version.label`
-// does not exist yet.
+const newerParts = newerChart.versionSpecific
 
-const { 'vcluster.version.label': _, ...namedTemplates } = newer.versionSpecific.namedTemplates
+const externalSecretsSyncPath = 'integrations.externalSecrets.sync'
+const whenExternalSecretsEnabled = whenTruthy('integrations.externalSecrets.enabled')
 
-const networkParts = {
-  getPolicyNamespace: (context) => {
-    const target = context.getValue('experimental.syncSettings.targetNamespace')
-    return emulateUnquotedValue(isTruthyInGo(target) ? target : context.release.namespace)
-  },
-  namedTemplates,
-} satisfies Partial<NetworkParts>
+// Besides the switches of chart 0.29, chart 0.28 accepts the older ones without `toHost` and `fromHost`.
+const whenSecretStoresSynced = whenAny(
+  whenTruthy(`${externalSecretsSyncPath}.stores.enabled`),
+  whenTruthy(`${externalSecretsSyncPath}.toHost.stores.enabled`),
+)
+const whenClusterSecretStoresSynced = whenAny(
+  whenTruthy(`${externalSecretsSyncPath}.clusterStores.enabled`),
+  whenTruthy(`${externalSecretsSyncPath}.fromHost.clusterStores.enabled`),
+)
 
-// The roles still honour the older layout of `externalSecrets.sync`.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  // Events can only be read. They are part of this rule, and `null` removes the separate one of chart 0.29.
+  endpointsAndLogs: grantRulesWhen(
+    alwaysTrue,
+    buildPolicyRule(coreApiGroup, ['endpoints', 'events', 'pods/log'], rbacVerbs.getListWatch),
+  ),
+  events: null,
+  secretStores: grantRulesWhen(
+    whenAll(whenExternalSecretsEnabled, whenSecretStoresSynced),
+    buildPolicyRule('external-secrets.io', ['secretstores'], rbacVerbs.all),
+  ),
+})
 
-const syncSection = 'integrations.externalSecrets.sync'
-const hasExternalSecrets = whenTruthy('integrations.externalSecrets.enabled')
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  clusterSecretStores: grantRulesWhen(
+    whenAll(whenExternalSecretsEnabled, whenClusterSecretStoresSynced),
+    buildPolicyRule('external-secrets.io', ['clustersecretstores'], rbacVerbs.getListWatch),
+  ),
+})
 
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    endpointsAndLogs: grantRulesWhen(
-      alwaysTrue,
-      buildPolicyRule(coreApiGroup, ['endpoints', 'events', 'pods/log'], rbacVerbs.getListWatch),
-    ),
-    events: null,
-    secretStores: grantRulesWhen(
-      whenAll(
-        hasExternalSecrets,
-        whenAny(
-          whenTruthy(`${syncSection}.stores.enabled`),
-          whenTruthy(`${syncSection}.toHost.stores.enabled`),
-        ),
-      ),
-      buildPolicyRule('external-secrets.io', ['secretstores'], rbacVerbs.all),
-    ),
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    clusterSecretStores: grantRulesWhen(
-      whenAll(
-        hasExternalSecrets,
-        whenAny(
-          whenTruthy(`${syncSection}.clusterStores.enabled`),
-          whenTruthy(`${syncSection}.fromHost.clusterStores.enabled`),
-        ),
-      ),
-      buildPolicyRule('external-secrets.io', ['clustersecretstores'], rbacVerbs.getListWatch),
-    ),
-  }),
-} satisfies Partial<RbacParts>
+// Chart 0.28 lacks this Helm helper, so strings in the values cannot include it.
+const namedTemplates = replaceRemoveOrInsertEntries(newerParts.namedTemplates, {
+  'vcluster.version.label': null,
+})
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: { roleRules, clusterRoleRules, namedTemplates, getPolicyNamespace, formatChartLabel },
+})
+
+/**
+ * Returns the namespace of the quota, the limit range and the network policy for the tenants' pods. Unlike in
+ * chart 0.29, it need not be that of the release.
+ */
+function getPolicyNamespace(context: TemplateContext): string {
+  const targetNamespace = context.getValue('experimental.syncSettings.targetNamespace')
+  return emulateUnquotedValue(isTruthyInGo(targetNamespace) ? targetNamespace : context.release.namespace)
+}
 
 /**
  * Joins the chart's name and version. Unlike later charts, this one does not make them a valid label value.
  */
-const formatChartLabel = ({ chart }: TemplateContext): string =>
-  printAndParseInQuotes(`${chart.name}-${chart.version}`)
-
-/** Chart 0.28, as changes to 0.29. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...networkParts, ...rbacParts, formatChartLabel },
-})
+function formatChartLabel(context: TemplateContext): string {
+  return printAndParseInQuotes(`${context.chart.name}-${context.chart.version}`)
+}

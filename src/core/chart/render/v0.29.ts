@@ -1,66 +1,65 @@
-import { type RbacParts, type PolicyRulesBuilder, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { emulateToYamlIfSet } from './templates/helm-idioms.ts'
-import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.30.ts'
+import { deriveOlderChart } from './context.ts'
 import { whenTruthy } from './templates/conditions.ts'
+import { emulateToYamlIfSet } from './templates/helm-idioms.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { chart as newerChart } from './v0.30.ts'
 
-// The templates of vCluster chart 0.29, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.29, written as their differences from chart 0.30. The main one is in
+// RBAC: chart 0.30 has two rules each for persistent volumes and snapshot resources, and grants one of them
+// even if nothing is synced. Chart 0.29 has a single rule for each, and only if the resource is synced.
 
-// The roles have rules for volume snapshots only if those are synced.
+const newerParts = newerChart.versionSpecific
 
-const grantIfSynced = (path: string, resource: string, ruleVerbs: readonly string[]): PolicyRulesBuilder =>
-  grantRulesWhen(whenTruthy(path), buildPolicyRule('snapshot.storage.k8s.io', [resource], ruleVerbs))
+const snapshotApiGroup = 'snapshot.storage.k8s.io'
 
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    endpointSlices: null,
-    volumeSnapshots: grantIfSynced('sync.toHost.volumeSnapshots.enabled', 'volumesnapshots', rbacVerbs.all),
-    volumeSnapshotsWatch: null,
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    persistentVolumesRead: null,
-    persistentVolumes: grantRulesWhen(
-      whenTruthy('sync.toHost.persistentVolumes.enabled'),
-      buildPolicyRule(
-        coreApiGroup,
-        ['persistentvolumes'],
-        ['create', 'delete', ...rbacVerbs.patchAndUpdate, ...rbacVerbs.getWatchList],
-      ),
-    ),
-    snapshotClasses: grantIfSynced(
-      'sync.fromHost.volumeSnapshotClasses.enabled',
-      'volumesnapshotclasses',
-      rbacVerbs.getListWatch,
-    ),
-    snapshotClassesWatch: null,
-    snapshotContents: grantIfSynced(
-      'sync.toHost.volumeSnapshotContents.enabled',
-      'volumesnapshotcontents',
-      rbacVerbs.all,
-    ),
-    snapshotContentsWatch: null,
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    { snapshotsVolumes: null },
+// In these tables, `null` removes the entry of chart 0.30, and any other value replaces it.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  // Chart 0.29 does not sync EndpointSlices.
+  endpointSlices: null,
+  volumeSnapshots: grantRulesWhen(
+    whenTruthy('sync.toHost.volumeSnapshots.enabled'),
+    buildPolicyRule(snapshotApiGroup, ['volumesnapshots'], rbacVerbs.all),
   ),
-} satisfies Partial<RbacParts>
+  volumeSnapshotsWatch: null,
+})
 
-// templates/statefulset.yaml adds no capabilities for kube-vip yet.
-const workloadParts = {
-  buildContainerSecurityContext: (context) =>
-    emulateToYamlIfSet(
-      'securityContext',
-      context.getValue('controlPlane.statefulSet.security.containerSecurityContext'),
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  persistentVolumesReadOnly: null,
+  persistentVolumes: grantRulesWhen(
+    whenTruthy('sync.toHost.persistentVolumes.enabled'),
+    buildPolicyRule(
+      coreApiGroup,
+      ['persistentvolumes'],
+      ['create', 'delete', ...rbacVerbs.patchAndUpdate, ...rbacVerbs.getWatchList],
     ),
-} satisfies Partial<WorkloadParts>
+  ),
+  snapshotClasses: grantRulesWhen(
+    whenTruthy('sync.fromHost.volumeSnapshotClasses.enabled'),
+    buildPolicyRule(snapshotApiGroup, ['volumesnapshotclasses'], rbacVerbs.getListWatch),
+  ),
+  snapshotClassesWatch: null,
+  snapshotContents: grantRulesWhen(
+    whenTruthy('sync.toHost.volumeSnapshotContents.enabled'),
+    buildPolicyRule(snapshotApiGroup, ['volumesnapshotcontents'], rbacVerbs.all),
+  ),
+  snapshotContentsWatch: null,
+})
 
-/** Chart 0.29, as changes to 0.30. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...rbacParts, ...workloadParts },
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  snapshotRulesWithoutSync: null,
+})
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    // Unlike chart 0.30, this one adds no capabilities for kube-vip to the user's security context.
+    buildContainerSecurityContext: (context) =>
+      emulateToYamlIfSet(
+        'securityContext',
+        context.getValue('controlPlane.statefulSet.security.containerSecurityContext'),
+      ),
+  },
 })

@@ -1,65 +1,57 @@
 import { toGoStringOrEmpty, toGoStringOrNull, isTruthyInGo } from '../../text/go/print.ts'
-import {
-  type TemplateContext,
-  type PlatformKeyLocation,
-  type RbacParts,
-  deriveOlderChart,
-} from './context.ts'
-import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.32.ts'
+import type { Json } from '../../text/json.ts'
+import { type TemplateContext, type PlatformKeyLocation, deriveOlderChart } from './context.ts'
 import { alwaysTrue, digWithFallback } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './templates/rbac.ts'
+import { chart as newerChart } from './v0.32.ts'
 
-// The templates of vCluster chart 0.31, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.31, written as their differences from chart 0.32.
 
-// templates/_rbac.tpl, vcluster.rbac.createPlatformSecretRole, platformSecretNamespace and platformSecretName
+const newerParts = newerChart.versionSpecific
+
+// Chart 0.31 supports neither resizing pods nor dynamic resource allocation, so `null` removes their entries
+// from the three RBAC tables.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  podsResize: null,
+  // Chart 0.32 also has a rule for the API group `events.k8s.io`.
+  events: grantRulesWhen(
+    alwaysTrue,
+    buildPolicyRule(coreApiGroup, ['events'], ['create', 'get', 'list', 'watch']),
+  ),
+  resourceClaims: null,
+  resourceClaimTemplates: null,
+})
+
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, { deviceClasses: null })
+
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  resourceClaims: null,
+  resourceClaimTemplates: null,
+  deviceClasses: null,
+})
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: { roleRules, clusterRoleRules, conditionsNeedingClusterRole, readPlatformKeyLocation },
+})
 
 /**
- * Reads where the API key of vCluster Platform is stored. Here it is below `external`, which the schema does
- * not restrict, and an empty Secret name stays empty.
+ * Reads where the API key of vCluster Platform is stored. In chart 0.31, these settings are below `external`,
+ * which the schema does not restrict, and an empty Secret name stays empty.
+ *
+ * Source: the Helm helpers `vcluster.rbac.createPlatformSecretRole`, `platformSecretNamespace` and
+ * `platformSecretName` in the chart's templates/_rbac.tpl.
  */
-function readPlatformKey(context: TemplateContext): PlatformKeyLocation {
-  const external = context.getValue('external')
-  const namespace = digWithFallback(external, ['platform', 'apiKey', 'namespace'], null)
+function readPlatformKeyLocation(context: TemplateContext): PlatformKeyLocation {
+  const externalSettings = context.getValue('external')
+  const readApiKeySetting = (key: string, { fallback }: { fallback: Json }): Json =>
+    digWithFallback(externalSettings, ['platform', 'apiKey', key], fallback)
+  const namespace = readApiKeySetting('namespace', { fallback: null })
+  const createRbac = readApiKeySetting('createRBAC', { fallback: true })
+  const secretName = readApiKeySetting('secretName', { fallback: 'vcluster-platform-api-key' })
   return {
-    createsRbac: isTruthyInGo(digWithFallback(external, ['platform', 'apiKey', 'createRBAC'], true)),
+    createsRbac: isTruthyInGo(createRbac),
     namespace: toGoStringOrEmpty(isTruthyInGo(namespace) ? namespace : context.release.namespace),
-    secretName: toGoStringOrNull(
-      digWithFallback(external, ['platform', 'apiKey', 'secretName'], 'vcluster-platform-api-key'),
-    ),
+    secretName: toGoStringOrNull(secretName),
   }
 }
-
-// The roles have no rules for dynamic resource allocation or for resizing pods yet.
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    podsResize: null,
-    events: grantRulesWhen(
-      alwaysTrue,
-      buildPolicyRule(coreApiGroup, ['events'], ['create', 'get', 'list', 'watch']),
-    ),
-    resourceClaims: null,
-    resourceClaimTemplates: null,
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    deviceClasses: null,
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    {
-      resourceClaims: null,
-      resourceClaimTemplates: null,
-      deviceClasses: null,
-    },
-  ),
-  readPlatformKeyLocation: readPlatformKey,
-} satisfies Partial<RbacParts>
-
-/** Chart 0.31, as changes to 0.32. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...rbacParts },
-})

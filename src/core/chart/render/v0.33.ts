@@ -1,34 +1,30 @@
-import { type NetworkParts, type RbacParts, deriveOlderChart } from './context.ts'
-import { chart as newer } from './v0.34.ts'
+import { deriveOlderChart } from './context.ts'
 import { whenTruthy, whenAny, alwaysTrue } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { chart as newerChart } from './v0.34.ts'
 
-// The templates of vCluster chart 0.33, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
+// The Helm templates of vCluster chart 0.33, written as their differences from chart 0.34.
 
-// In the ServiceMonitor, paths start with the component, and there are no metrics of etcd.
-
-const hasScheduler = whenAny(
+const whenSchedulerEnabled = whenAny(
   whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
   whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
 )
 
-const networkParts = {
-  metricsEndpoints: {
-    apiserver: { path: '/metrics', isServed: alwaysTrue },
-    'controller-manager': { path: '/controller-manager/metrics', isServed: alwaysTrue },
-    scheduler: { path: '/scheduler/metrics', isServed: hasScheduler },
-  },
-} satisfies Partial<NetworkParts>
+/**
+ * The ServiceMonitor reads these endpoints. Unlike in chart 0.34, the component comes first in a path, and
+ * there is no endpoint for etcd.
+ */
+const metricsEndpoints = {
+  apiserver: { path: '/metrics', isServed: alwaysTrue },
+  'controller-manager': { path: '/controller-manager/metrics', isServed: alwaysTrue },
+  scheduler: { path: '/scheduler/metrics', isServed: whenSchedulerEnabled },
+}
 
-// The Role has no rule for node monitors yet.
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, { nodeMonitors: null }),
-} satisfies Partial<RbacParts>
+// Chart 0.33 has no node monitors, so `null` removes their rule from the Role.
+const roleRules = replaceRemoveOrInsertEntries(newerChart.versionSpecific.roleRules, { nodeMonitors: null })
 
-/** Chart 0.33, as changes to 0.34. */
-export const chart = deriveOlderChart(newer, {
+export const chart = deriveOlderChart(newerChart, {
+  // Chart 0.33 lacks this template.
   templates: { 'tlsroute.yaml': null },
-  versionSpecific: { ...networkParts, ...rbacParts },
+  versionSpecific: { metricsEndpoints, roleRules },
 })

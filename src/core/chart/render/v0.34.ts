@@ -1,25 +1,20 @@
-import { type NetworkParts, type RbacParts, deriveOlderChart } from './context.ts'
-import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { chart as newer } from './v0.35.ts'
+import { deriveOlderChart } from './context.ts'
 import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { chart as newerChart } from './v0.35.ts'
 
-// The templates of vCluster chart 0.34, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature, and `after` inserts one.
+// The Helm templates of vCluster chart 0.34, written as their differences from chart 0.35.
 
-// The ServiceMonitor has no metrics of Kine yet.
+const newerParts = newerChart.versionSpecific
 
-const { kine: _, ...metricsEndpoints } = newer.versionSpecific.metricsEndpoints
+const whenIstioEnabled = whenTruthy('integrations.istio.enabled')
 
-const networkParts = { metricsEndpoints } satisfies Partial<NetworkParts>
-
-// The roles have no rules for the Gateway API yet.
-
-const hasIstio = whenTruthy('integrations.istio.enabled')
-
-/** Whether a feature needs CustomResourceDefinitions, except Istio. */
-export const needsCustomResources = whenAny(
+/**
+ * Holds if any feature other than Istio must read CustomResourceDefinitions. Chart 0.24, which has no Istio
+ * integration, uses it too.
+ */
+export const whenCrdsNeededIgnoringIstio = whenAny(
   whenTruthy('integrations.kubeVirt.enabled'),
   whenTruthy('integrations.externalSecrets.enabled'),
   whenTruthy('integrations.certManager.enabled'),
@@ -27,37 +22,41 @@ export const needsCustomResources = whenAny(
   whenTruthy('sync.fromHost.customResources'),
 )
 
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    leases: grantRulesWhen(
-      whenAny(whenTruthy('privateNodes.enabled'), hasSeveralReplicas),
-      buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
+// Chart 0.34 does not sync the Gateway API, so `null` removes its entries from both RBAC tables.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  // Chart 0.35 also grants this for embedded etcd.
+  leases: grantRulesWhen(
+    whenAny(whenTruthy('privateNodes.enabled'), hasSeveralReplicas),
+    buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
+  ),
+  gateways: null,
+  httpRoutes: null,
+  tlsRoutes: null,
+  backendTlsPolicies: null,
+  referenceGrants: null,
+  // Only Istio needs ReferenceGrants, and their rule is inserted after its other rules.
+  istioReferenceGrants: {
+    after: 'istio',
+    add: grantRulesWhen(
+      whenIstioEnabled,
+      buildPolicyRule('gateway.networking.k8s.io', ['referencegrants'], rbacVerbs.all),
     ),
-    gateways: null,
-    httpRoutes: null,
-    tlsRoutes: null,
-    backendTlsPolicies: null,
-    referenceGrants: null,
-    istioGrants: {
-      after: 'istio',
-      add: grantRulesWhen(
-        hasIstio,
-        buildPolicyRule('gateway.networking.k8s.io', ['referencegrants'], rbacVerbs.all),
-      ),
-    },
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    gatewayClasses: null,
-    gatewaysFromHost: null,
-    customResourceDefinitions: grantRulesWhen(
-      whenAny(needsCustomResources, hasIstio),
-      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
-    ),
-  }),
-} satisfies Partial<RbacParts>
+  },
+})
 
-/** Chart 0.34, as changes to 0.35. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...networkParts, ...rbacParts },
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  gatewayClasses: null,
+  gatewaysFromHost: null,
+  // This is the rule of chart 0.35, without the Gateway API among its conditions.
+  customResourceDefinitions: grantRulesWhen(
+    whenAny(whenCrdsNeededIgnoringIstio, whenIstioEnabled),
+    buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
+  ),
+})
+
+// The ServiceMonitor of chart 0.34 does not read the metrics of Kine.
+const { kine: _, ...endpointsWithoutKine } = newerParts.metricsEndpoints
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: { roleRules, clusterRoleRules, metricsEndpoints: endpointsWithoutKine },
 })

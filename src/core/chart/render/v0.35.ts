@@ -1,62 +1,58 @@
-import { type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
+import { deriveOlderChart } from './context.ts'
 import { validateExportKubeConfig } from './templates/checks.ts'
-import {
-  readPersistentVolumesRules,
-  syncsSnapshotClasses,
-  snapshotClusterRoleRules,
-  syncsSnapshotContents,
-  snapshotRoleRules,
-  needsVolumeSnapshotRules,
-} from './templates/volume-snapshots.ts'
-import { chart as newer } from './v0.36.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import {
+  persistentVolumeReadOnlyRules,
+  whenSnapshotClassesSynced,
+  snapshotClusterRoleRules,
+  whenSnapshotContentsSynced,
+  snapshotRoleRules,
+  grantsSnapshotRulesWithoutSync,
+} from './templates/volume-snapshots.ts'
+import { chart as newerChart } from './v0.36.ts'
 
-// The templates of vCluster chart 0.35, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature, and `after` inserts one.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.35, written as their differences from chart 0.36. The main one is
+// that it supports volume snapshots, which chart 0.36 removed.
 
-// The roles have rules for volume snapshots, which 0.36 lacks.
+const newerParts = newerChart.versionSpecific
 
-const { volumeSnapshots, volumeSnapshotsWatch } = snapshotRoleRules
-const clusterRules = snapshotClusterRoleRules
+// The entries of the RBAC tables are in the order of the output. `after` names the entry that a new one
+// follows.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  volumeSnapshots: { after: 'networkPolicies', add: snapshotRoleRules.volumeSnapshots },
+  volumeSnapshotsWatch: { after: 'volumeSnapshots', add: snapshotRoleRules.volumeSnapshotsWatch },
+})
 
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    volumeSnapshots: { after: 'networkPolicies', add: volumeSnapshots },
-    volumeSnapshotsWatch: { after: 'volumeSnapshots', add: volumeSnapshotsWatch },
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    persistentVolumesRead: readPersistentVolumesRules,
-    snapshotClasses: { after: 'deviceClasses', add: clusterRules.snapshotClasses },
-    snapshotClassesWatch: { after: 'snapshotClasses', add: clusterRules.snapshotClassesWatch },
-    snapshotContents: { after: 'snapshotClassesWatch', add: clusterRules.snapshotContents },
-    snapshotContentsWatch: { after: 'snapshotContents', add: clusterRules.snapshotContentsWatch },
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    {
-      snapshotContents: { after: 'priorityClassesFromHost', add: syncsSnapshotContents },
-      snapshotClasses: { after: 'snapshotContents', add: syncsSnapshotClasses },
-      gatewayClasses: null,
-      gatewaysFromHost: null,
-      gatewayApi: null,
-      gateways: null,
-      httpRoutes: null,
-      tlsRoutes: null,
-      backendTlsPolicies: null,
-      snapshotsVolumes: { after: 'namespaces', add: needsVolumeSnapshotRules },
-    },
-  ),
-} satisfies Partial<RbacParts>
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  // Unlike the rule of chart 0.36 that this replaces, it is also granted for taking snapshots.
+  persistentVolumesReadOnly: persistentVolumeReadOnlyRules,
+  snapshotClasses: { after: 'deviceClasses', add: snapshotClusterRoleRules.snapshotClasses },
+  snapshotClassesWatch: { after: 'snapshotClasses', add: snapshotClusterRoleRules.snapshotClassesWatch },
+  snapshotContents: { after: 'snapshotClassesWatch', add: snapshotClusterRoleRules.snapshotContents },
+  snapshotContentsWatch: { after: 'snapshotContents', add: snapshotClusterRoleRules.snapshotContentsWatch },
+})
 
-// templates/statefulset.yaml accepts the settings of volume snapshots, which 0.36 rejects.
-const workloadParts = {
-  valueValidators: [validateExportKubeConfig],
-} satisfies Partial<WorkloadParts>
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  snapshotContents: { after: 'priorityClassesFromHost', add: whenSnapshotContentsSynced },
+  snapshotClasses: { after: 'snapshotContents', add: whenSnapshotClassesSynced },
+  snapshotRulesWithoutSync: { after: 'namespaces', add: grantsSnapshotRulesWithoutSync },
+  // In chart 0.35, syncing the Gateway API is no reason to create the ClusterRole, so `null` removes these
+  // conditions.
+  gatewayClasses: null,
+  gatewaysFromHost: null,
+  gatewayApi: null,
+  gateways: null,
+  httpRoutes: null,
+  tlsRoutes: null,
+  backendTlsPolicies: null,
+})
 
-/** Chart 0.35, as changes to 0.36. */
-export const chart = deriveOlderChart(newer, {
-  templates: {},
-  versionSpecific: { ...rbacParts, ...workloadParts },
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    // Chart 0.36 has a second validator, which rejects the settings of volume snapshots. It is left out here.
+    valueValidators: [validateExportKubeConfig],
+  },
 })

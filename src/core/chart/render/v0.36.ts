@@ -1,76 +1,76 @@
-import { type NetworkParts, deriveOlderChart, type RbacParts, type WorkloadParts } from './context.ts'
+import { deriveOlderChart } from './context.ts'
 import { validateExportKubeConfig, createRemovedSettingsCheck } from './templates/checks.ts'
-import { chart as newer } from './v0.37.ts'
-import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { buildRollingUpdateStrategy } from './templates/statefulset.ts'
 import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { buildRollingUpdateStrategy } from './templates/statefulset.ts'
+import { chart as newerChart } from './v0.37.ts'
 
-// The templates of vCluster chart 0.36, written as their differences from the next minor version (`newer`).
-// `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
-// the entry of a feature.
-// `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
+// The Helm templates of vCluster chart 0.36, written as their differences from chart 0.37.
 
-// The ServiceMonitor has no metrics of the syncer, and a fixed interval.
+const newerParts = newerChart.versionSpecific
 
-const { syncer: _, ...metricsEndpoints } = newer.versionSpecific.metricsEndpoints
-
-const networkParts = { metricsEndpoints, getScrapeInterval: () => '30s' } satisfies Partial<NetworkParts>
-
-// The roles have no rules for volume snapshots, storage from KubeVirt or load balancers of Kube-OVN.
-const rbacParts = {
-  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
-    leases: grantRulesWhen(
-      whenAny(
-        whenTruthy('privateNodes.enabled'),
-        hasSeveralReplicas,
-        whenTruthy('controlPlane.backingStore.etcd.embedded.enabled'),
-      ),
-      buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
+// Chart 0.36 supports neither volume snapshots, storage from KubeVirt nor load balancers of Kube-OVN, so
+// `null` removes their entries from the three RBAC tables.
+const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+  // Chart 0.37 always grants this.
+  leases: grantRulesWhen(
+    whenAny(
+      whenTruthy('privateNodes.enabled'),
+      hasSeveralReplicas,
+      whenTruthy('controlPlane.backingStore.etcd.embedded.enabled'),
     ),
-    volumeSnapshots: null,
-    volumeSnapshotsWatch: null,
-    kubeOvn: null,
-    kubeVirtStorage: null,
-  }),
-  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
-    persistentVolumesRead: grantRulesWhen(
-      whenTruthy('sync.toHost.persistentVolumes.enabled'),
-      buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
-    ),
-    snapshotClasses: null,
-    snapshotClassesWatch: null,
-    snapshotContents: null,
-    snapshotContentsWatch: null,
-    kubeOvn: null,
-    kubeOvnRoutes: null,
-  }),
-  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
-    newer.versionSpecific.conditionsNeedingClusterRole,
-    {
-      snapshotContents: null,
-      snapshotClasses: null,
-      snapshotsVolumes: null,
-      kubeOvn: null,
-    },
+    buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
   ),
-} satisfies Partial<RbacParts>
+  volumeSnapshots: null,
+  volumeSnapshotsWatch: null,
+  kubeOvn: null,
+  kubeVirtStorage: null,
+})
 
-const workloadParts = {
-  valueValidators: [
-    validateExportKubeConfig,
-    createRemovedSettingsCheck(
-      'sync.toHost.volumeSnapshots',
-      'sync.toHost.volumeSnapshotContents',
-      'sync.fromHost.volumeSnapshotClasses',
-      'deploy.volumeSnapshotController',
-      'rbac.enableVolumeSnapshotRules',
-    ),
-  ],
-  buildDeploymentStrategy: buildRollingUpdateStrategy,
-} satisfies Partial<WorkloadParts>
+const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  // Chart 0.37 also grants this for taking volume snapshots.
+  persistentVolumesReadOnly: grantRulesWhen(
+    whenTruthy('sync.toHost.persistentVolumes.enabled'),
+    buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
+  ),
+  snapshotClasses: null,
+  snapshotClassesWatch: null,
+  snapshotContents: null,
+  snapshotContentsWatch: null,
+  kubeOvn: null,
+  kubeOvnRoutes: null,
+})
 
-/** Chart 0.36, as changes to 0.37. */
-export const chart = deriveOlderChart(newer, {
-  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
+  snapshotContents: null,
+  snapshotClasses: null,
+  snapshotRulesWithoutSync: null,
+  kubeOvn: null,
+})
+
+// Of these settings, chart 0.37 rejects only `deploy.volumeSnapshotController`.
+const rejectSnapshotSettings = createRemovedSettingsCheck(
+  'sync.toHost.volumeSnapshots',
+  'sync.toHost.volumeSnapshotContents',
+  'sync.fromHost.volumeSnapshotClasses',
+  'deploy.volumeSnapshotController',
+  'rbac.enableVolumeSnapshotRules',
+)
+
+// The ServiceMonitor of chart 0.36 does not read the metrics of the syncer.
+const { syncer: _, ...endpointsWithoutSyncer } = newerParts.metricsEndpoints
+
+export const chart = deriveOlderChart(newerChart, {
+  versionSpecific: {
+    roleRules,
+    clusterRoleRules,
+    conditionsNeedingClusterRole,
+    valueValidators: [validateExportKubeConfig, rejectSnapshotSettings],
+    metricsEndpoints: endpointsWithoutSyncer,
+    // Chart 0.37 takes this interval from the values.
+    getScrapeInterval: () => '30s',
+    // Chart 0.37 uses `Recreate` instead if the backing store is SQLite.
+    buildDeploymentStrategy: buildRollingUpdateStrategy,
+  },
 })

@@ -1,7 +1,6 @@
 import { deriveOlderChart } from './context.ts'
 import { chart as newer } from './templates/index.ts'
 
-// The templates of vCluster chart 0.37, written as their differences from the next minor version (`newer`).
-
-/** Chart 0.37, as changes to 0.38. */
+// The Helm templates of vCluster chart 0.37 are the same as those of chart 0.38, so the list of differences
+// is empty.
 export const chart = deriveOlderChart(newer, {})

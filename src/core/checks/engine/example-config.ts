@@ -6,7 +6,7 @@ import type { RuleExample, Rule } from './rule.ts'
 // Each rule has examples of what it does and does not report. This file expands such an example into a
 // complete config.
 
-/** The facts about a host cluster when nothing is known about it. */
+/** The facts that are read from the output of kubectl, if nothing is known about the host cluster. */
 export const emptyHostFacts: HostFacts = {
   platform: null,
   isVirtual: false,
@@ -27,15 +27,17 @@ export const emptyHostFacts: HostFacts = {
  * Builds the config for an example. Unless the example names a chart version, it uses the latest one that the
  * rule applies to.
  */
-export const buildExampleConfig = (
-  { versions = {} }: Pick<Rule, 'versions'>,
-  example: RuleExample,
-): Config => ({
-  ...defaultConfig,
-  chart: example.chart ?? versions.to ?? chartMinorsNewestStableFirst[0] ?? defaultConfig.chart,
-  release: { ...defaultConfig.release, ...example.release },
-  cluster: { ...defaultConfig.cluster, ...example.cluster },
-  host: example.host ? { ...emptyHostFacts, ...example.host } : null,
-  overrides: example.overrides ?? {},
-  text: example.text ?? '',
-})
+export function buildExampleConfig(rule: Pick<Rule, 'versions'>, example: RuleExample): Config {
+  const [newestStableMinor = defaultConfig.chart] = chartMinorsNewestStableFirst
+  const factsStatedByUser = { ...defaultConfig.cluster, ...example.cluster }
+  const factsFromKubectl = example.host ? { ...emptyHostFacts, ...example.host } : null
+  return {
+    ...defaultConfig,
+    chart: example.chart ?? rule.versions?.to ?? newestStableMinor,
+    release: { ...defaultConfig.release, ...example.release },
+    cluster: factsStatedByUser,
+    host: factsFromKubectl,
+    overrides: example.overrides ?? {},
+    text: example.text ?? '',
+  }
+}

@@ -2,136 +2,219 @@ import { isObject, type Json, type JsonObject, type Path, type PathValue } from 
 import type { ApiServerRejection } from '../kubernetes/validate.ts'
 import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 
-// When Kubernetes would reject a rendered object, finds the user's setting that causes the fault. It removes
-// one setting at a time, renders again (a "probe"), and sees whether the fault is gone.
+// When Kubernetes would reject a rendered object, this file finds the user's setting that causes the
+// rejection. It runs "trials": each renders the chart without one setting, and shows whether the rejection
+// remains.
 
 /**
- * Renders the values without one setting. Returns null if the chart does not render, or the time for probes
- * is spent.
+ * Runs the trial for one setting. Returns null if the chart does not render, or if the limit of trials for
+ * the whole values file is reached.
  */
 export interface SettingProbe {
-  (setting: Path): TrialOutcome | null
+  (settingPath: Path): TrialOutcome | null
   readonly isSpent: () => boolean
 }
+
 export interface TrialOutcome {
   readonly objects: readonly JsonObject[]
-  readonly faults: Faults
+  readonly faults: RejectionsById
 }
 
-/** The rejections, grouped by `identifyFault`. */
-type Faults = ReadonlyMap<string, readonly ApiServerRejection[]>
+type RejectionsById = ReadonlyMap<string, readonly ApiServerRejection[]>
 
-/** The most renders for one fault. Each takes milliseconds, and most faults need one. */
-const maxProbes = 40
-const maxLikelySettings = 6
-
-const listChildren = (value: Json, path: Path): readonly PathValue[] =>
-  typeof value === 'object' && value !== null
-    ? Object.entries(value as JsonObject).map(([key, child]) => ({ path: [...path, key], value: child }))
-    : []
-
-/** Lists all settings below a value, at any depth. */
-export const listNestedSettings = (value: Json, path: Path = []): readonly PathValue[] =>
-  listChildren(value, path).flatMap((child) => [child, ...listNestedSettings(child.value, child.path)])
-
-const isListIndex = (key: string | undefined): boolean => /^\d+$/.test(key ?? '')
+interface CauseSearchInput {
+  /** The values that the user has set. */
+  readonly overrides: JsonObject
+  /** The maps, lists and scalars in the overrides, at any depth. */
+  readonly allSettings: readonly PathValue[]
+  readonly releaseName: string
+  /** The rejections before any setting is removed. */
+  readonly rejectionsById: RejectionsById
+  readonly runTrial: SettingProbe
+}
 
 /**
- * Returns a function that scores how much a setting resembles the faulty field. The same value counts most,
- * then each common key at the end of both paths, then any other common key. In a tie, the deeper setting
- * wins.
+ * What happens to a rejection if a setting is removed. `object-removed` is weaker evidence than
+ * `object-corrected`: the setting may merely enable an object that another setting breaks.
  */
-function createSimilarityScorer({
-  object,
-  path: faultPath,
-}: ApiServerRejection): (candidate: PathValue) => number {
-  // If the faulty field is missing, take the nearest section around it that exists.
-  const existingDepth =
-    faultPath.findLastIndex((_, index) => getAtPath(object, faultPath.slice(0, index + 1)) !== undefined) + 1
-  const faultyValue = getAtPath(object, faultPath.slice(0, existingDepth))
-  const faultKeys = faultPath.filter((key) => !isListIndex(key))
-  return ({ path, value }) => {
-    let valueScore = 0
-    if (isSameJson(value, faultyValue)) valueScore = 5
-    else if (typeof value === 'string' && typeof faultyValue === 'string' && faultyValue.includes(value))
-      valueScore = 1
-    const keys = path.filter((key) => !isListIndex(key))
-    let commonSuffixLength = 0
-    while (
-      commonSuffixLength < keys.length &&
-      keys.at(-1 - commonSuffixLength) === faultKeys.at(-1 - commonSuffixLength)
-    )
-      commonSuffixLength += 1
-    const sharedKeyCount = keys.filter((key) => faultKeys.includes(key)).length
-    return valueScore + 2 * commonSuffixLength + sharedKeyCount / 2 + path.length / 100
-  }
+type RemovalEffect = 'object-corrected' | 'object-removed' | 'none'
+
+type TryRemovingSetting = (setting: PathValue) => RemovalEffect
+type SortByLikelihood = (settings: readonly PathValue[]) => readonly PathValue[]
+
+/** A trial takes milliseconds, and most rejections need only one. */
+const maxTrialsPerRejection = 40
+const maxLikelySettingCount = 6
+
+/** The points that a setting gets for each way in which it resembles the rejected field. */
+const similarityPoints = {
+  sameValue: 5,
+  /** The setting is a string that the rejected string contains. */
+  partOfValue: 1,
+  /** For each key that both paths end with. */
+  commonLastKey: 2,
+  /** For each key that both paths have anywhere. */
+  commonKey: 0.5,
 }
 
-const identifyObject = (object: JsonObject): string => {
-  const metadata = object['metadata']
-  return JSON.stringify([object['kind'], isObject(metadata) ? metadata['name'] : null])
-}
+/** The depth of a setting adds only a fraction of a point, so that the deeper setting wins a tie. */
+const pathKeysPerPoint = 100
 
-/** Identifies a fault without the positions in lists, which change when an item is removed. */
-export const identifyFault = ({ object, path, reason }: ApiServerRejection): string =>
-  JSON.stringify([identifyObject(object), path.filter((key) => !isListIndex(key)), reason])
-
-const countFaults = (faults: Faults, id: string): number => faults.get(id)?.length ?? 0
+const listIndexPattern = /^\d+$/
 
 /**
- * `cured`: the fault disappears and its object stays. `gone`: the whole object disappears, so another setting
- * may explain the fault better.
- */
-type RemovalEffect = 'cured' | 'gone' | 'none'
-
-/**
- * Returns the path of the setting that causes a fault, or null if no override does, as with an invalid
+ * Returns the path of the setting that causes a rejection, or null if no setting does, as with an invalid
  * release name.
  */
-export function findCausingSetting(
-  rejection: ApiServerRejection,
-  allFaults: Faults,
-  { overrides, nodes: allSettings }: { readonly overrides: JsonObject; readonly nodes: readonly PathValue[] },
-  releaseName: string,
-  probe: SettingProbe,
-): Path | null {
-  const id = identifyFault(rejection)
-  const countBefore = countFaults(allFaults, id)
-  let probesLeft = maxProbes
-  const tryRemoving = ({ path }: PathValue): RemovalEffect => {
-    if (probesLeft === 0) return 'none'
-    probesLeft -= 1
-    const outcome = probe(path)
-    if (!outcome || countFaults(outcome.faults, id) >= countBefore) return 'none'
-    const name = identifyObject(rejection.object)
-    return outcome.objects.some((object) => identifyObject(object) === name) ? 'cured' : 'gone'
-  }
-  const scoreSimilarity = createSimilarityScorer(rejection)
-  const rankBySimilarity = (candidates: readonly PathValue[]): readonly PathValue[] =>
-    candidates
-      .map((candidate) => ({ candidate, rank: scoreSimilarity(candidate) }))
-      .toSorted((a, b) => b.rank - a.rank)
-      .map(({ candidate }) => candidate)
+export function findCausingSetting(rejection: ApiServerRejection, input: CauseSearchInput): Path | null {
+  const tryRemoving = createRemovalTester(rejection, input)
+  const sortByLikelihood = createLikelihoodSorter(rejection)
 
-  // First try the settings that look most like the faulty field.
-  const likelySettings = rankBySimilarity(allSettings).slice(0, maxLikelySettings)
-  const cause = likelySettings.find((setting) => tryRemoving(setting) === 'cured')
-  if (cause) return cause.path
-  if (probe.isSpent()) return likelySettings[0]?.path ?? null
-  // Names that contain the name of the release are wrong because of it, even if a setting creates the object.
-  const invalidName =
-    rejection.path.at(-1) === 'name' ? getAtPath(rejection.object, rejection.path) : undefined
-  if (typeof invalidName === 'string' && invalidName.includes(releaseName)) return null
-  // Descend from the root for as long as removing a child also removes the fault.
-  let suspect: PathValue = { path: [], value: overrides }
-  for (;;) {
-    const trials = rankBySimilarity(listChildren(suspect.value, suspect.path)).map((setting) => ({
-      setting,
-      effect: tryRemoving(setting),
-    }))
-    const nextTrial =
-      trials.find(({ effect }) => effect === 'cured') ?? trials.find(({ effect }) => effect === 'gone')
-    if (!nextTrial) return suspect.path.length > 0 ? suspect.path : null
-    suspect = nextTrial.setting
+  const likelySettings = sortByLikelihood(input.allSettings).slice(0, maxLikelySettingCount)
+  const provenCause = likelySettings.find((setting) => tryRemoving(setting) === 'object-corrected')
+  if (provenCause) return provenCause.path
+  if (input.runTrial.isSpent()) {
+    const [bestGuess] = likelySettings
+    return bestGuess?.path ?? null
   }
+  if (isCausedByReleaseName(rejection, input.releaseName)) return null
+  return narrowDownCause(input.overrides, sortByLikelihood, tryRemoving)
+}
+
+/**
+ * If a rejected name contains the release name, we blame the release name, even if the object exists only
+ * because of a setting.
+ */
+function isCausedByReleaseName({ object, path }: ApiServerRejection, releaseName: string): boolean {
+  if (path.at(-1) !== 'name') return false
+  const rejectedName = getAtPath(object, path)
+  return typeof rejectedName === 'string' && rejectedName.includes(releaseName)
+}
+
+/**
+ * Descends from the root of the overrides for as long as removing a child also removes the rejection, and
+ * returns the deepest such path.
+ */
+function narrowDownCause(
+  overrides: JsonObject,
+  sortByLikelihood: SortByLikelihood,
+  tryRemoving: TryRemovingSetting,
+): Path | null {
+  const findCausingChild = (parent: PathValue): PathValue | undefined => {
+    const children = sortByLikelihood(listChildren(parent.value, parent.path))
+    const trials = children.map((setting) => ({ setting, effect: tryRemoving(setting) }))
+    const bestTrial =
+      trials.find(({ effect }) => effect === 'object-corrected') ??
+      trials.find(({ effect }) => effect === 'object-removed')
+    return bestTrial?.setting
+  }
+  let causePath: Path | null = null
+  let causingSetting = findCausingChild({ path: [], value: overrides })
+  while (causingSetting) {
+    causePath = causingSetting.path
+    causingSetting = findCausingChild(causingSetting)
+  }
+  return causePath
+}
+
+/**
+ * Creates a function that runs the trial for a setting, and tells its effect on one rejection. After too many
+ * trials, it always answers `none`.
+ */
+function createRemovalTester(
+  rejection: ApiServerRejection,
+  { rejectionsById, runTrial }: CauseSearchInput,
+): TryRemovingSetting {
+  const rejectionId = identifyFault(rejection)
+  const objectId = formatObjectId(rejection.object)
+  const countRejections = (rejections: RejectionsById): number => rejections.get(rejectionId)?.length ?? 0
+  const countBefore = countRejections(rejectionsById)
+  let remainingTrialCount = maxTrialsPerRejection
+  return (setting) => {
+    if (remainingTrialCount === 0) return 'none'
+    remainingTrialCount -= 1
+    const outcome = runTrial(setting.path)
+    if (!outcome || countRejections(outcome.faults) >= countBefore) return 'none'
+    const isObjectStillRendered = outcome.objects.some((object) => formatObjectId(object) === objectId)
+    return isObjectStillRendered ? 'object-corrected' : 'object-removed'
+  }
+}
+
+/**
+ * Creates a function that sorts settings by how much they resemble the rejected field, the most similar
+ * first.
+ */
+function createLikelihoodSorter(rejection: ApiServerRejection): SortByLikelihood {
+  const rejectedValue = findNearestValue(rejection.object, rejection.path)
+  const rejectedKeys = omitListIndices(rejection.path)
+  const scoreSetting = ({ path, value }: PathValue): number => {
+    const keys = omitListIndices(path)
+    const commonKeyCount = keys.filter((key) => rejectedKeys.includes(key)).length
+    return (
+      scoreValue(value, rejectedValue) +
+      similarityPoints.commonLastKey * countCommonLastKeys(keys, rejectedKeys) +
+      similarityPoints.commonKey * commonKeyCount +
+      path.length / pathKeysPerPoint
+    )
+  }
+  return (settings) =>
+    settings
+      .map((setting) => ({ setting, score: scoreSetting(setting) }))
+      .toSorted((a, b) => b.score - a.score)
+      .map(({ setting }) => setting)
+}
+
+/** Returns the value at a path. If that is missing, it returns the nearest section around it that exists. */
+function findNearestValue(object: JsonObject, path: Path): Json | undefined {
+  const value = getAtPath(object, path)
+  if (value !== undefined || path.length === 0) return value
+  const parentPath = path.slice(0, -1)
+  return findNearestValue(object, parentPath)
+}
+
+function scoreValue(value: Json, rejectedValue: Json | undefined): number {
+  if (isSameJson(value, rejectedValue)) return similarityPoints.sameValue
+  const isPartOfValue =
+    typeof value === 'string' && typeof rejectedValue === 'string' && rejectedValue.includes(value)
+  return isPartOfValue ? similarityPoints.partOfValue : 0
+}
+
+/** For example, `statefulSet.labels.team` and `metadata.labels.team` end with two common keys. */
+function countCommonLastKeys(path: Path, otherPath: Path): number {
+  const otherKeysFromEnd = otherPath.toReversed()
+  let commonKeyCount = 0
+  for (const key of path.toReversed()) {
+    if (key !== otherKeysFromEnd[commonKeyCount]) break
+    commonKeyCount += 1
+  }
+  return commonKeyCount
+}
+
+/**
+ * Returns an ID by which a rejection is recognized in a trial. It leaves out the positions in lists, which
+ * change when an item is removed.
+ */
+export function identifyFault({ object, path, reason }: ApiServerRejection): string {
+  return JSON.stringify([formatObjectId(object), omitListIndices(path), reason])
+}
+
+function formatObjectId(object: JsonObject): string {
+  const metadata = object['metadata']
+  const name = isObject(metadata) ? metadata['name'] : null
+  return JSON.stringify([object['kind'], name])
+}
+
+function omitListIndices(path: Path): Path {
+  return path.filter((key) => !listIndexPattern.test(key))
+}
+
+/** Lists all settings below a value, at any depth. */
+export function listNestedSettings(value: Json, path: Path = []): readonly PathValue[] {
+  return listChildren(value, path).flatMap((child) => [child, ...listNestedSettings(child.value, child.path)])
+}
+
+/** Lists the entries of a map or the items of a list. A scalar has none. */
+function listChildren(value: Json, path: Path): readonly PathValue[] {
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value as JsonObject).map(([key, child]) => ({ path: [...path, key], value: child }))
 }

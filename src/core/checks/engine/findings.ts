@@ -1,126 +1,81 @@
-import { t, translate } from '../../../i18n/index.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
-import { compareSeverity, type Severity } from '../../cluster/topology/severity.ts'
-import { paths as places } from '../../cluster/topology/paths.ts'
+import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import { impliedValues } from '../../cluster/topology/without-host.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
+import type { Path } from '../../text/json.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { groupItems } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { findPlaceholderPaths, removePlaceholders } from '../../text/values/placeholders.ts'
-import { isPathPrefix } from '../../text/values/tree.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
 import { checkSafeFixes } from './fix-results.ts'
 import { rules } from '../rules/index.ts'
 import { removeRedundantFindings } from './redundant.ts'
-import type { Finding, Fix, RunningClusterValues, RawFinding, Rule, RuleContext, RuleInput } from './rule.ts'
+import type { Finding, Fix, RunningClusterValues, Rule, RuleContext, RuleInput } from './rule.ts'
+import { omitFixes, runSingleRule } from './run-single-rule.ts'
 import { adaptFixesToRunningCluster } from './running-fixes.ts'
-import { maxFixesPerRule } from './fixes.ts'
 import { findDisabledMoveTarget } from './switched-parts.ts'
 import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
 import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 
-// The rule engine. It runs the rules on a configuration, and checks that the offered fixes are safe. A rule
-// reports "problems"; a "finding" is a problem together with the ID, title and severity of its rule. A
-// "placeholder" is a value that a tool fills in later, such as `${REPLICAS}`.
+// The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
+// and verifies the fixes of the others. A "placeholder" is a value that another tool fills in later, such as
+// `${REPLICAS}`.
 
-/** These rules use facts about the host cluster to replace rules that can only guess. */
-const supersedingRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
-
-/** Checks whether all host cluster facts that a rule needs are known. */
-const hasFacts = (
-  { requiredHostFacts = [] }: Pick<Rule, 'requiredHostFacts'>,
-  { host }: RuleInput,
-): boolean => requiredHostFacts.every((fact) => host !== undefined && host[fact] !== null)
-
-/**
- * Checks whether a rule applies in a deployment mode (Standalone or Docker). A team's own rules apply in
- * every mode.
- */
-const supportsDeploymentMode = (
-  mode: RuleInput['deploymentMode'],
-  { teamName, alsoInDeploymentModes = [] }: Rule,
-): boolean => {
-  const runsOnHostCluster = !mode
-  return runsOnHostCluster || teamName !== undefined || alsoInDeploymentModes.includes(mode)
-}
+/** These rules know from facts about the host cluster what some other rules can only guess. */
+const factBasedRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
 
 const backingStoreRuleIds = new Set(
   rules.filter(({ isSkippedIfStoreUnknown }) => isSkippedIfStoreUnknown).map(({ id }) => id),
 )
 
+/** Matches a character that suggests a placeholder, as in `${NAME}` or `{{ name }}`. */
+const placeholderCharacterPattern = /[$%{]/
+
 /** Runs the rules and returns their findings, sorted by severity and then by rule ID. */
 export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rules): readonly Finding[] {
   const context = buildRuleContext(input)
   const placeholderPaths = new PathSet(context.placeholderPaths)
-  const supersededIds = new Set<string>(
-    supersedingRules.flatMap((rule) => (hasFacts(rule, input) ? (rule.skipsGuessingRules ?? []) : [])),
-  )
-  const rawFindings = selectedRules
-    .filter(
-      (rule) =>
-        !supersededIds.has(rule.id) &&
-        hasFacts(rule, input) &&
-        supportsDeploymentMode(input.deploymentMode, rule),
-    )
-    .flatMap((rule) => runRule(rule, context))
+  const certainFindings = filterApplicableRules(selectedRules, input)
+    .flatMap((rule) => runSingleRule(rule, context))
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
-
-  const allOverrides = input.overridesAsWritten ?? input.overrides
-  // A vCluster Platform instance without values gets them from a template that we cannot see, so its backing
-  // store is unknown.
-  const isNewCluster = !input.cluster.previous
-  const usesPlatformTemplate =
-    input.hasVclusterPlatform && isNewCluster && Object.keys(allOverrides).length === 0
-  const findings = removeRedundantFindings(rawFindings, allOverrides)
-    .filter(({ rule }) => !usesPlatformTemplate || !backingStoreRuleIds.has(rule))
-    .map((finding) => removeUnsoundFixes(finding, context, placeholderPaths))
-
-  const hasLegacyFormat =
-    Boolean(input.convertedFromDistro) || findings.some(({ rule }) => rule === legacyValuesFormatRule.id)
-  if (hasLegacyFormat) return findings.map(requireConfirmation).toSorted(compareSeverity)
-  return checkSafeFixes(adaptFixesToRunningCluster(findings, context), context).toSorted(compareSeverity)
+  const relevantFindings = removeIrrelevantFindings(certainFindings, input)
+  return verifyFixes(relevantFindings, context, placeholderPaths).toSorted(compareSeverity)
 }
 
-/**
- * Makes all fixes of a finding need confirmation. Used for files in the format before 0.20, which must be
- * converted as a whole: no chart could read a mix of old and current settings.
- */
-const requireConfirmation = (finding: Finding): Finding =>
-  replaceFixes(
-    finding,
-    [finding.fix, ...(finding.alternatives ?? [])]
-      .filter((fix) => fix !== undefined)
-      .map((fix) => ({ ...fix, kind: 'confirm' })),
-  )
-
 function buildRuleContext(input: RuleInput): RuleContext {
-  // `{{ … }}` in a `manifestsTemplate` is not a placeholder: the chart renders it itself.
-  const placeholderPaths = findPlaceholderPaths(input.overrides).filter(
-    (path) => path.at(-1) !== 'manifestsTemplate',
-  )
-  const literalInput = placeholderPaths.length > 0 ? replacePlaceholders(input) : input
+  const placeholderPaths = findPlaceholderPaths(input.overrides).filter((path) => !isRenderedByChart(path))
+  const literalInput = placeholderPaths.length > 0 ? resetPlaceholdersToDefaults(input) : input
+  // Standalone and Docker set some values themselves, such as `privateNodes.enabled`.
+  const values = input.deploymentMode
+    ? coalesceValues(literalInput.values, impliedValues)
+    : literalInput.values
   return {
     ...literalInput,
-    ...(input.deploymentMode && { values: coalesceValues(literalInput.values, impliedValues) }),
+    values,
     schemaRejections: input.schemaRejections ?? validateValues(input.catalog, input.values),
     chartMinor: parseMinorNumber(input.catalog.minor) ?? 0,
-    runningCluster: describeRunningCluster(input),
+    runningCluster: buildRunningClusterValues(input),
     placeholderPaths,
   }
 }
 
+/** `{{ … }}` in a `manifestsTemplate` is not a placeholder, because the chart renders it itself. */
+function isRenderedByChart(path: Path): boolean {
+  return path.at(-1) === 'manifestsTemplate'
+}
+
 /**
- * Replaces placeholders, such as `${REPLICAS}`, by the defaults. `allOverrides` keeps them, so that fixes do
- * not overwrite them.
+ * Removes the placeholders from the overrides, so that rules see the chart defaults there.
+ * `overridesAsWritten` keeps them, so that fixes do not overwrite them.
  */
-function replacePlaceholders(input: RuleInput): RuleInput {
+function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
   const { catalog } = input
+  const rootPath: Path = []
   const keepsListItems = true
-  const overrides = removePlaceholders(input.overrides, [], keepsListItems)
+  const overrides = removePlaceholders(input.overrides, rootPath, keepsListItems)
   const values = coalesceValues(catalog.defaults, overrides)
   return {
+    // This is only a fallback. If the input has its own `overridesAsWritten`, the next line replaces it.
     overridesAsWritten: input.overrides,
     ...input,
     overrides,
@@ -129,128 +84,127 @@ function replacePlaceholders(input: RuleInput): RuleInput {
   }
 }
 
+/** Returns null for a new installation. */
+function buildRunningClusterValues({ cluster, catalog }: RuleInput): RunningClusterValues | null {
+  const runningRelease = cluster.previous
+  if (!runningRelease) return null
+  const values = coalesceValues(catalog.defaults, runningRelease.values)
+  return {
+    chartMinor: parseMinorNumber(runningRelease.chart) ?? 0,
+    values,
+    topology: deriveTopology(values, runningRelease.chart),
+  }
+}
+
+function filterApplicableRules(candidateRules: readonly Rule[], input: RuleInput): readonly Rule[] {
+  // A rule that only guesses is needless if a rule that knows can run.
+  const needlessRuleIds = new Set<string>(
+    factBasedRules
+      .filter((rule) => hasRequiredHostFacts(rule, input))
+      .flatMap((rule) => rule.skipsGuessingRules ?? []),
+  )
+  return candidateRules.filter(
+    (rule) =>
+      !needlessRuleIds.has(rule.id) &&
+      hasRequiredHostFacts(rule, input) &&
+      appliesInDeploymentMode(rule, input),
+  )
+}
+
+function hasRequiredHostFacts({ requiredHostFacts = [] }: Rule, input: RuleInput): boolean {
+  const hostFacts = input.host
+  return requiredHostFacts.every((fact) => hostFacts !== undefined && hostFacts[fact] !== null)
+}
+
 /**
- * Checks whether a finding holds whatever the placeholders are replaced with. An unknown key is wrong with
- * any value, so it is reported unless the key itself looks like a placeholder.
+ * A deployment mode (Standalone or Docker) is a way to run without a host cluster. There, only a team's own
+ * rules apply, and those that list the mode.
  */
-function holdsDespitePlaceholders({ rule, paths }: Finding, placeholderPaths: PathSet): boolean {
+function appliesInDeploymentMode(
+  { teamName, alsoInDeploymentModes = [] }: Rule,
+  { deploymentMode }: RuleInput,
+): boolean {
+  if (!deploymentMode) return true
+  const isTeamRule = teamName !== undefined
+  return isTeamRule || alsoInDeploymentModes.includes(deploymentMode)
+}
+
+/** Checks whether a finding holds whatever the placeholders are replaced with. */
+function holdsDespitePlaceholders({ rule: ruleId, paths }: Finding, placeholderPaths: PathSet): boolean {
   // This rule is about the placeholders themselves.
-  if (rule === 'value-filled-later') return true
-  const placeholderCharacter = /[$%{]/
-  if (rule === 'value-key-unknown' && !placeholderCharacter.test(paths[0]?.join('') ?? '')) return true
+  if (ruleId === 'value-filled-later') return true
+  if (ruleId === 'value-key-unknown') {
+    // An unknown key is wrong with any value, unless the key itself is a placeholder.
+    const [keyPath = []] = paths
+    const mayBePlaceholderKey = placeholderCharacterPattern.test(keyPath.join(''))
+    if (!mayBePlaceholderKey) return true
+  }
   return !paths.some((path) => placeholderPaths.overlaps(path))
 }
 
-function describeRunningCluster({ cluster, catalog }: RuleInput): RunningClusterValues | null {
-  if (!cluster.previous) return null
-  const { chart } = cluster.previous
-  const values = coalesceValues(catalog.defaults, cluster.previous.values)
-  return { chartMinor: parseMinorNumber(chart) ?? 0, values, topology: deriveTopology(values, chart) }
-}
-
-/** Returns the first and last chart minor version of a rule as numbers. */
-const getMinorRange = memoizePerObject(({ versions }: Rule): readonly [from: number, to: number] => [
-  parseMinorNumber(versions?.from) ?? 0,
-  parseMinorNumber(versions?.to) ?? Infinity,
-])
-
-function runRule(rule: Rule, context: RuleContext): readonly Finding[] {
-  const [from, to] = getMinorRange(rule)
-  if (context.chartMinor < from || context.chartMinor > to) return []
-  const problems = rule.check(context)
-  if (problems.length === 0) return []
-  const { id, title, why, docs, skipIfAmbiguous, teamName } = rule
-  const ruleFields = {
-    rule: id,
-    title: translate(title),
-    why: translate(why),
-    docs,
-    ...(skipIfAmbiguous ? { skipIfAmbiguous } : {}),
-    ...(teamName === undefined ? {} : { teamName }),
-  }
-  const ruleSeverity = resolveSeverity(rule, context)
-  // A rule may warn only because the cluster is for production. If we merely guessed that purpose, such a
-  // warning is downgraded. If the user can change it on the page, the warning is marked.
-  const isPurposeAssumed = context.assumedInputs?.includes('purpose') === true
-  const canChangePurpose =
-    context.isInWebPage === true && context.cluster.intent !== 'development' && teamName === undefined
-  const developmentSeverities =
-    ruleSeverity === 'warning' && (isPurposeAssumed || canChangePurpose)
-      ? rateForDevelopment(rule, context)
-      : null
-  return prefixComponentNames(problems).map((problem, index) => {
-    const severity = problem.severity ?? ruleSeverity
-    // A problem that the rule does not report for development at all counts as a note there.
-    const developmentSeverity = developmentSeverities
-      ? (developmentSeverities.get(JSON.stringify(problem.paths)) ?? 'info')
-      : severity
-    const dependsOnPurpose = !isPurposeAssumed && severity === 'warning' && developmentSeverity === 'info'
-    return {
-      ...(index < maxFixesPerRule ? problem : replaceFixes(problem, [])),
-      ...ruleFields,
-      ...(problem.title !== undefined && { title: problem.title }),
-      severity: isPurposeAssumed ? developmentSeverity : severity,
-      ...(dependsOnPurpose && { dependsOnPurpose: true }),
-    }
-  })
-}
-
-/** Names the component in messages that would otherwise be the same for several of them. */
-function prefixComponentNames(problems: readonly RawFinding[]): readonly RawFinding[] {
-  if (problems.length < 2) return problems
-  const ambiguousMessages = new Set(
-    [...groupItems(problems, ({ message }) => message)]
-      .filter(([, problemsWithMessage]) => new Set(problemsWithMessage.map(findComponentName)).size > 1)
-      .map(([message]) => message),
-  )
-  return problems.map((problem) => {
-    const component = ambiguousMessages.has(problem.message) ? findComponentName(problem) : null
-    return component === null ? problem : { ...problem, message: `${component}: ${problem.message}` }
-  })
-}
-
-function findComponentName({ paths: [path = []] }: RawFinding): string | null {
-  if (isPathPrefix(places.etcdStatefulSet, path)) return 'etcd'
-  if (isPathPrefix(places.coredns, path)) return 'CoreDNS'
-  return isPathPrefix(places.controlPlaneStatefulSet, path) ? t`Control plane` : null
-}
-
-const resolveSeverity = ({ severity }: Rule, context: RuleContext): Severity =>
-  typeof severity === 'function' ? severity(context) : severity
-
-/**
- * Runs a rule as if the purpose were development, and returns each problem's severity, keyed by its paths as
- * JSON. A purpose that is only assumed may add notes but no warnings: a file must not fail because of
- * something that the user never stated.
- */
-function rateForDevelopment(rule: Rule, context: RuleContext): ReadonlyMap<string, Severity> {
-  const developmentContext: RuleContext = {
-    ...context,
-    cluster: { ...context.cluster, intent: 'development' },
-  }
-  const severity = resolveSeverity(rule, developmentContext)
-  return new Map(
-    rule
-      .check(developmentContext)
-      .map((problem) => [JSON.stringify(problem.paths), problem.severity ?? severity]),
-  )
+/** Removes the findings that others make redundant, and those about a backing store that we cannot know. */
+function removeIrrelevantFindings(findings: readonly Finding[], input: RuleInput): readonly Finding[] {
+  const overridesAsWritten = input.overridesAsWritten ?? input.overrides
+  const distinctFindings = removeRedundantFindings(findings, overridesAsWritten)
+  // A new vCluster Platform instance without values gets them from a template that we cannot see.
+  const isNewCluster = !input.cluster.previous
+  const isStoreUnknown =
+    input.hasVclusterPlatform && isNewCluster && Object.keys(overridesAsWritten).length === 0
+  if (!isStoreUnknown) return distinctFindings
+  return distinctFindings.filter((finding) => !backingStoreRuleIds.has(finding.rule))
 }
 
 /**
- * Removes the fixes that would overwrite a placeholder or move a value into a disabled section, and marks
- * unsafe ones as `confirm`.
+ * Removes the fixes that cannot be applied, and makes those that may do harm ask for confirmation. Each fix
+ * is judged first by its edits, then by its effect on a running virtual cluster, and last by the objects that
+ * it renders.
  */
-function removeUnsoundFixes(finding: Finding, context: RuleContext, placeholderPaths: PathSet): Finding {
-  const fixes = [finding.fix, ...(finding.alternatives ?? [])].filter((fix) => fix !== undefined)
-  const isApplicable = ({ patch: { edits = [] } }: Fix): boolean =>
-    !edits.some(({ path }) => placeholderPaths.overlaps(path)) && !findDisabledMoveTarget(context, edits)
-  const checkedFixes = fixes
-    .filter(isApplicable)
+function verifyFixes(
+  findings: readonly Finding[],
+  context: RuleContext,
+  placeholderPaths: PathSet,
+): readonly Finding[] {
+  const judgedFindings = findings.map((finding) => judgeFixesByEdits(finding, context, placeholderPaths))
+  // A file in the format before chart 0.20 must be converted as a whole. No chart could read a mix of old and
+  // current settings.
+  const hasLegacyFormat =
+    Boolean(context.convertedFromDistro) ||
+    judgedFindings.some(({ rule }) => rule === legacyValuesFormatRule.id)
+  if (hasLegacyFormat) return judgedFindings.map(requireConfirmationForAllFixes)
+  const adaptedFindings = adaptFixesToRunningCluster(judgedFindings, context)
+  return checkSafeFixes(adaptedFindings, context)
+}
+
+function judgeFixesByEdits(finding: Finding, context: RuleContext, placeholderPaths: PathSet): Finding {
+  const judgedFixes = listFixes(finding)
+    .filter((fix) => canApplyFix(fix, context, placeholderPaths))
     .map((fix) => requireConfirmationIfUnsafe(fix, finding, context))
-  return replaceFixes(finding, checkedFixes)
+  return replaceFixes(finding, judgedFixes)
 }
 
-function replaceFixes<T extends RawFinding>(problem: T, [fix, ...alternatives]: readonly Fix[]) {
-  const { fix: _fix, alternatives: _alternatives, ...rest } = problem
-  return { ...rest, ...(fix && { fix }), ...(alternatives.length > 0 && { alternatives }) }
+function canApplyFix({ patch }: Fix, context: RuleContext, placeholderPaths: PathSet): boolean {
+  const { edits = [] } = patch
+  const overwritesPlaceholder = edits.some(({ path }) => placeholderPaths.overlaps(path))
+  if (overwritesPlaceholder) return false
+  const movesIntoDisabledSection = Boolean(findDisabledMoveTarget(context, edits))
+  return !movesIntoDisabledSection
+}
+
+function requireConfirmationForAllFixes(finding: Finding): Finding {
+  const fixesToConfirm = listFixes(finding).map((fix): Fix => ({ ...fix, kind: 'confirm' }))
+  return replaceFixes(finding, fixesToConfirm)
+}
+
+/** Lists the main fix of a finding, and then its alternatives. */
+function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
+  return fix ? [fix, ...alternatives] : alternatives
+}
+
+/** Gives a finding other fixes. The first becomes its main fix, and the rest are the alternatives. */
+function replaceFixes(finding: Finding, fixes: readonly Fix[]): Finding {
+  const [mainFix, ...alternatives] = fixes
+  const findingWithoutFixes = omitFixes(finding)
+  if (!mainFix) return findingWithoutFixes
+  if (alternatives.length === 0) return { ...findingWithoutFixes, fix: mainFix }
+  return { ...findingWithoutFixes, fix: mainFix, alternatives }
 }

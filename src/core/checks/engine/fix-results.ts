@@ -12,150 +12,211 @@ import { diffValues, isSameJson, getAtPath, read, unsetAtPath } from '../../text
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { removeSchemaViolations } from './schema-valid-edits.ts'
 
-/**
- * Verifies the fixes that rules call `safe` by looking at their result, because a rule sees only its own
- * settings. A fix is downgraded to `confirm`, which needs the user's approval, if it removes a rendered
- * object, adds one that exists already, moves a setting to another component, or may override values that we
- * cannot see.
- */
-export function checkSafeFixes(findings: readonly Finding[], context: RuleContext): readonly Finding[] {
-  const safeFixes = findings
-    .flatMap(({ fix, alternatives = [] }) => (fix ? [fix, ...alternatives] : []))
-    .filter((fix) => fix.kind === 'safe' && listEdits(fix).length > 0)
-  const unsafeFixes = new Set([
-    ...safeFixes.filter((fix) => movesToOtherComponent(fix, context) || mayOverrideUnseen(fix, context)),
-    ...groupIndependentFixes(safeFixes).flatMap((batch) => findHarmfulFixes(batch, context)),
-  ])
-  if (unsafeFixes.size === 0) return findings
-  const downgradeIfUnsafe = (fix: Fix): Fix => (unsafeFixes.has(fix) ? { ...fix, kind: 'confirm' } : fix)
-  return findings.map(({ fix, alternatives, ...finding }) => ({
-    ...finding,
-    ...(fix && { fix: downgradeIfUnsafe(fix) }),
-    ...(alternatives && { alternatives: alternatives.map(downgradeIfUnsafe) }),
-  }))
+// A rule may call its fix `safe`, which lets `lint --fix` apply it without asking. But a rule sees only its
+// own settings, so this file looks at the result of each such fix, and downgrades a harmful one to `confirm`,
+// which needs the user's approval.
+
+/** Fixes that can be applied together, because they edit different settings. */
+interface FixBatch {
+  readonly fixes: Fix[]
+  readonly editedPaths: PathSet
 }
 
-const listEdits = ({ patch }: Fix): readonly Edit[] => patch.edits ?? []
+/**
+ * Returns the findings with each harmful `safe` fix changed to `confirm`. A fix is harmful if it moves a
+ * setting to another component, may override values that we cannot read, removes a rendered object, or adds
+ * one that exists already.
+ */
+export function checkSafeFixes(findings: readonly Finding[], context: RuleContext): readonly Finding[] {
+  const candidates = listFixesToVerify(findings)
+  const harmfulFixes = new Set([
+    ...candidates.filter(
+      (fix) => movesToOtherComponent(fix, context) || mayOverrideUnreadableValue(fix, context),
+    ),
+    ...groupIndependentFixes(candidates).flatMap((batch) => findFixesThatHarmObjects(batch.fixes, context)),
+  ])
+  if (harmfulFixes.size === 0) return findings
+  return findings.map((finding) => downgradeFixes(finding, harmfulFixes))
+}
+
+/** Lists the fixes that are called `safe` and edit values. */
+function listFixesToVerify(findings: readonly Finding[]): readonly Fix[] {
+  const allFixes: Fix[] = []
+  for (const { fix, alternatives = [] } of findings) {
+    if (fix) allFixes.push(fix, ...alternatives)
+  }
+  return allFixes.filter((fix) => fix.kind === 'safe' && listEdits(fix).length > 0)
+}
+
+function downgradeFixes(
+  { fix, alternatives, ...otherFields }: Finding,
+  harmfulFixes: ReadonlySet<Fix>,
+): Finding {
+  const downgradeIfHarmful = (candidate: Fix): Fix =>
+    harmfulFixes.has(candidate) ? { ...candidate, kind: 'confirm' } : candidate
+  let finding: Finding = otherFields
+  if (fix) finding = { ...finding, fix: downgradeIfHarmful(fix) }
+  if (alternatives) finding = { ...finding, alternatives: alternatives.map(downgradeIfHarmful) }
+  return finding
+}
+
+function listEdits({ patch }: Fix): readonly Edit[] {
+  return patch.edits ?? []
+}
 
 /**
  * Checks whether a fix removes a value and sets the same value for another component, such as etcd instead of
  * the control plane.
  */
-const movesToOtherComponent = (fix: Fix, { overrides }: RuleContext): boolean =>
-  listEdits(fix).some(
-    (removal) =>
-      removal.op === 'unset' &&
-      listEdits(fix).some(
-        (addition) =>
-          addition.op === 'set' &&
-          isSameJson(addition.value, getAtPath(overrides, removal.path)) &&
-          changesComponent(removal.path, addition.path),
-      ),
-  )
+function movesToOtherComponent(fix: Fix, { overrides }: RuleContext): boolean {
+  const removals = listEdits(fix).filter((edit) => edit.op === 'unset')
+  const additions = listEdits(fix).filter((edit) => edit.op === 'set')
+  return removals.some((removal) => {
+    const removedValue = getAtPath(overrides, removal.path)
+    return additions.some(
+      (addition) => isSameJson(addition.value, removedValue) && changesComponent(removal.path, addition.path),
+    )
+  })
+}
 
 /**
  * Checks whether a fix adds a setting that may already be set in a source that we cannot read, such as a
  * Secret. Changing a setting that the file already has overrides nothing new. Nor does a change inside a
  * list, because Helm replaces lists as a whole.
  */
-function mayOverrideUnseen(
-  fix: Fix,
-  { unreadablePaths = [], overrides, overridesAsWritten = overrides }: RuleContext,
-): boolean {
+function mayOverrideUnreadableValue(fix: Fix, context: RuleContext): boolean {
+  const { unreadablePaths = [] } = context
   if (unreadablePaths.length === 0) return false
-  const unseenPaths = new PathSet(unreadablePaths)
-  const isInList = (path: Path): boolean =>
-    path.some((_, end) => Array.isArray(getAtPath(overridesAsWritten, path.slice(0, end))))
-  return diffValues(overridesAsWritten, listEdits(fix).reduce(applyEditToValues, overridesAsWritten)).some(
-    ({ path, before }) => before === undefined && !isInList(path) && unseenPaths.overlaps(path),
+  const unreadablePathSet = new PathSet(unreadablePaths)
+  const fileValues = context.overridesAsWritten ?? context.overrides
+  const fixedFileValues = listEdits(fix).reduce(applyEditToValues, fileValues)
+  const addedSettings = diffValues(fileValues, fixedFileValues).filter(({ before }) => before === undefined)
+  return addedSettings.some(({ path }) => !isInsideList(fileValues, path) && unreadablePathSet.overlaps(path))
+}
+
+function isInsideList(values: JsonObject, path: Path): boolean {
+  if (path.length === 0) return false
+  const parentPath = path.slice(0, -1)
+  return Array.isArray(getAtPath(values, parentPath)) || isInsideList(values, parentPath)
+}
+
+/**
+ * Groups the fixes into batches. A batch is usually harmless, which one render can show, instead of one
+ * render per fix.
+ */
+function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
+  const batches: FixBatch[] = []
+  for (const fix of fixes) {
+    const fixPaths = listEdits(fix).map(({ path }) => path)
+    let batch = batches.find(({ editedPaths }) => !fixPaths.some((path) => editedPaths.overlaps(path)))
+    if (!batch) {
+      batch = { fixes: [], editedPaths: new PathSet() }
+      batches.push(batch)
+    }
+    batch.fixes.push(fix)
+    for (const path of fixPaths) {
+      batch.editedPaths.add(path)
+    }
+  }
+  return batches
+}
+
+/**
+ * Finds the fixes of a batch that remove a rendered object, or add a duplicate of one. They are rendered one
+ * by one only if the whole batch does so.
+ */
+function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
+  const objectsBefore = context.renderedChart?.objects ?? renderWithFixes([], context)
+  if (objectsBefore.length === 0) return []
+  const harmsObjects = (fixes: readonly Fix[]): boolean =>
+    removesOrDuplicatesObject(objectsBefore, renderWithFixes(fixes, context), context)
+  if (!harmsObjects(batch)) return []
+  if (batch.length === 1) return batch
+  return batch.filter((fix) => harmsObjects([fix]))
+}
+
+/**
+ * Returns the objects that the chart renders after the fixes, or none if the context offers no way to render.
+ */
+function renderWithFixes(fixes: readonly Fix[], context: RuleContext): readonly JsonObject[] {
+  const fixedOverrides = fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides)
+  // The context has this function only if the values are valid. Otherwise, the settings that the schema
+  // rejects are removed first.
+  if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(fixedOverrides)
+  if (!context.renderRelease) return []
+  const { manifests } = context.renderRelease(removeSchemaViolations(context, fixedOverrides))
+  const objects: JsonObject[] = []
+  for (const { object } of manifests) {
+    if (object) objects.push(object)
+  }
+  return objects
+}
+
+function removesOrDuplicatesObject(
+  objectsBefore: readonly JsonObject[],
+  objectsAfter: readonly JsonObject[],
+  context: RuleContext,
+): boolean {
+  const objectsBeforeById = groupItems(objectsBefore, formatObjectId)
+  const objectsAfterById = groupItems(objectsAfter, formatObjectId)
+  const removesObject = [...objectsBeforeById.keys()].some((id) => !objectsAfterById.has(id))
+  if (removesObject) return true
+  for (const [id, objectsWithId] of objectsAfterById) {
+    // Several objects can have the same ID. Those beyond the earlier count are new.
+    const countBefore = objectsBeforeById.get(id)?.length ?? 0
+    const addedObjects = objectsWithId.slice(countBefore)
+    if (addedObjects.some((object) => isDuplicate(object, objectsBefore, context))) return true
+  }
+  return false
+}
+
+function formatObjectId(object: JsonObject): string {
+  return `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`
+}
+
+/**
+ * Checks whether a new object duplicates one that the chart renders, or one that another file in the user's
+ * folder defines.
+ */
+function isDuplicate(
+  newObject: JsonObject,
+  renderedObjects: readonly JsonObject[],
+  context: RuleContext,
+): boolean {
+  const kind = read.string(newObject, ['kind'])
+  const objectsOfSameKind = [
+    ...renderedObjects.filter((object) => object['kind'] === kind),
+    ...(context.findObjectsInFolder?.(kind) ?? []),
+  ]
+  if (objectsOfSameKind.some((object) => hasSameName(newObject, object, context.release.namespace)))
+    return true
+  if (kind !== 'PodDisruptionBudget') return false
+  // A second disruption budget for the same pods would block every eviction.
+  return listPodLabels(renderedObjects)
+    .filter((podLabels) => selectsPods(newObject, podLabels, context))
+    .some((podLabels) =>
+      objectsOfSameKind.some((otherBudget) => selectsPods(otherBudget, podLabels, context)),
+    )
+}
+
+function hasSameName(newObject: JsonObject, existingObject: JsonObject, releaseNamespace: string): boolean {
+  return (
+    formatObjectId(existingObject) === formatObjectId(newObject) &&
+    isInReleaseNamespace(removePlaceholders(existingObject), releaseNamespace)
   )
 }
 
-/**
- * Groups fixes that edit different settings. A batch is usually harmless, which one render can show, instead
- * of one render per fix.
- */
-function groupIndependentFixes(fixes: readonly Fix[]): readonly (readonly Fix[])[] {
-  const batches: { readonly fixes: Fix[]; readonly places: PathSet }[] = []
-  for (const fix of fixes) {
-    const editedPaths = listEdits(fix).map(({ path }) => path)
-    const fittingBatch = batches.find(({ places }) => !editedPaths.some((path) => places.overlaps(path)))
-    const batch = fittingBatch ?? { fixes: [], places: new PathSet() }
-    if (!fittingBatch) batches.push(batch)
-    batch.fixes.push(fix)
-    for (const path of editedPaths) batch.places.add(path)
-  }
-  return batches.map((batch) => batch.fixes)
-}
-
-/** Finds the fixes of a batch that remove a rendered object, or add a duplicate of one. */
-function findHarmfulFixes(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
-  const objectsBefore = context.renderedChart?.objects ?? renderObjects(context, context.overrides)
-  const isHarmful = (...fixes: readonly Fix[]): boolean => {
-    const objectsAfter = renderObjects(
-      context,
-      fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides),
-    )
-    const beforeById = groupItems(objectsBefore, formatObjectId)
-    const afterById = groupItems(objectsAfter, formatObjectId)
-    // Several objects can have the same ID. Those beyond the earlier count are new.
-    const addedObjects = [...afterById].flatMap(([id, objects]) =>
-      objects.slice(beforeById.get(id)?.length ?? 0),
-    )
-    const removesObject = [...beforeById.keys()].some((id) => !afterById.has(id))
-    return removesObject || addedObjects.some((object) => isDuplicate(object, objectsBefore, context))
-  }
-  if (objectsBefore.length === 0 || !isHarmful(...batch)) return []
-  return batch.length === 1 ? batch : batch.filter((fix) => isHarmful(fix))
-}
-
-/**
- * Renders other overrides. The context has `renderObjects` only for valid values; otherwise the rejected
- * settings are removed first.
- */
-function renderObjects(context: RuleContext, overrides: JsonObject): readonly JsonObject[] {
-  if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(overrides)
-  if (!context.renderRelease) return []
-  const { manifests } = context.renderRelease(removeSchemaViolations(context, overrides))
-  return manifests.flatMap(({ object }) => (object ? [object] : []))
-}
-
-const formatObjectId = (object: JsonObject): string =>
-  `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`
-
-/**
- * Checks whether an object has the name of another one, or is a second disruption budget for the same pods,
- * which would block every eviction.
- */
-function isDuplicate(
-  object: JsonObject,
-  renderedObjects: readonly JsonObject[],
-  { findObjectsInFolder, release, assumedInputs }: RuleContext,
-): boolean {
-  const kind = read.string(object, ['kind'])
-  // `objectsBeside` finds the objects in other files of the user's folder.
-  const sameKindObjects = [
-    ...renderedObjects.filter((other) => other['kind'] === kind),
-    ...(findObjectsInFolder?.(kind) ?? []),
-  ]
-  const podLabelSets = renderedObjects
-    .map((other) => readAsWorkload(other).podLabels)
+/** Lists the labels of the pods of each workload among the objects. */
+function listPodLabels(objects: readonly JsonObject[]): readonly Labels[] {
+  return objects
+    .map((object) => readAsWorkload(object).podLabels)
     .filter((labels) => Object.keys(labels).length > 0)
-  // If the release name is only assumed, a selector with any `release` label may mean this release, so that
-  // label is ignored.
+}
+
+function selectsPods(budget: JsonObject, podLabels: Labels, { assumedInputs }: RuleContext): boolean {
+  const selector = removePlaceholders(read.object(budget, ['spec', 'selector']))
   const isReleaseNameKnown = !assumedInputs?.includes('name')
-  const selectsPods = (budget: JsonObject, labels: Labels): boolean => {
-    const selector = removePlaceholders(read.object(budget, ['spec', 'selector']))
-    return matchesLabelSelector(
-      isReleaseNameKnown ? selector : unsetAtPath(selector, ['matchLabels', 'release']),
-      labels,
-    )
-  }
-  const hasSameName = (other: JsonObject): boolean =>
-    formatObjectId(other) === formatObjectId(object) &&
-    isInReleaseNamespace(removePlaceholders(other), release.namespace)
-  const isBudgetForSamePods = (other: JsonObject): boolean =>
-    kind === 'PodDisruptionBudget' &&
-    podLabelSets.some((labels) => selectsPods(object, labels) && selectsPods(other, labels))
-  return sameKindObjects.some((other) => hasSameName(other) || isBudgetForSamePods(other))
+  if (isReleaseNameKnown) return matchesLabelSelector(selector, podLabels)
+  // A selector with any `release` label may mean this release, so that label is ignored.
+  return matchesLabelSelector(unsetAtPath(selector, ['matchLabels', 'release']), podLabels)
 }

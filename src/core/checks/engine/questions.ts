@@ -10,17 +10,19 @@ export interface OpenQuestion {
   readonly fact: OptionalFactId
   readonly title: string
   readonly why: string
-  /** Number of findings that depend on the answer. */
-  readonly settles: number
+  readonly dependentFindingCount: number
 }
 
-const facts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 'kubeVersion', 'licence']
+const questionFacts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 'kubeVersion', 'licence']
 
-/** Returns the ID under which the answer "not sure" is stored in `confirmedChecks`. */
+/**
+ * Returns the ID that stands for the answer "not sure". The config stores it in `confirmedChecks`, along with
+ * the IDs of everything else that the user has ticked off.
+ */
 export const getUnsureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
 
 /** Answers all questions with "not sure". Used where nobody can be asked, as on the command line. */
-export const allUnsureAnswerIds: readonly string[] = facts.map(getUnsureAnswerId)
+export const allUnsureAnswerIds: readonly string[] = questionFacts.map(getUnsureAnswerId)
 
 const questionTexts: Readonly<Record<OptionalFactId, () => Pick<OpenQuestion, 'title' | 'why'>>> = {
   platform: () => ({
@@ -51,31 +53,39 @@ export interface AskedQuestions {
 }
 
 /**
- * Replaces findings that depend on an unknown fact by a question about it. If the user is not sure, they are
- * shown as notes. Notes alone do not cause a question.
+ * Replaces the findings that depend on an unknown fact by a question about that fact. If the user has
+ * answered "not sure", they are kept instead, with the severity `info`.
  */
 export function splitQuestions(
   allFindings: readonly Finding[],
-  cluster: StatedClusterFacts,
-  confirmedChecks: readonly string[],
+  statedFacts: StatedClusterFacts,
+  storedAnswerIds: readonly string[],
 ): AskedQuestions {
-  const isUnanswered = (fact: OptionalFactId): boolean =>
-    cluster[fact] === null && !confirmedChecks.includes(getUnsureAnswerId(fact))
-  const awaitsAnswer = ({ missingFact }: Finding): boolean =>
-    missingFact !== undefined && isUnanswered(missingFact)
-  const pendingFindings = allFindings.filter(awaitsAnswer)
-  const questions = facts.flatMap((fact) => {
-    const dependentFindings = pendingFindings.filter((finding) => finding.missingFact === fact)
+  const shownFindings: Finding[] = []
+  const findingsAwaitingAnswer: Finding[] = []
+  for (const finding of allFindings) {
+    const { missingFact } = finding
+    const dependsOnUnknownFact = missingFact !== undefined && statedFacts[missingFact] === null
+    if (!dependsOnUnknownFact) {
+      shownFindings.push(finding)
+    } else if (storedAnswerIds.includes(getUnsureAnswerId(missingFact))) {
+      shownFindings.push({ ...finding, severity: 'info' })
+    } else {
+      findingsAwaitingAnswer.push(finding)
+    }
+  }
+  return { findings: shownFindings, questions: buildQuestions(findingsAwaitingAnswer) }
+}
+
+/** Builds one question for each fact on which an error or a warning depends. */
+function buildQuestions(findingsAwaitingAnswer: readonly Finding[]): readonly OpenQuestion[] {
+  const questions: OpenQuestion[] = []
+  for (const fact of questionFacts) {
+    const dependentFindings = findingsAwaitingAnswer.filter(({ missingFact }) => missingFact === fact)
     const isWorthAsking = dependentFindings.some(({ severity }) => severity !== 'info')
-    return isWorthAsking ? [{ fact, ...questionTexts[fact](), settles: dependentFindings.length }] : []
-  })
-  const findings = allFindings
-    // If the fact of a remaining finding is unknown, the user has answered "not sure".
-    .filter((finding) => !awaitsAnswer(finding))
-    .map((finding) =>
-      finding.missingFact !== undefined && cluster[finding.missingFact] === null
-        ? { ...finding, severity: 'info' as const }
-        : finding,
-    )
-  return { findings, questions }
+    if (isWorthAsking) {
+      questions.push({ fact, ...questionTexts[fact](), dependentFindingCount: dependentFindings.length })
+    }
+  }
+  return questions
 }

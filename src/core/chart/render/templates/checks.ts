@@ -1,25 +1,31 @@
 import { marshalGoJson, isTruthyInGo } from '../../../text/go/print.ts'
-import { isObject, type Json } from '../../../text/json.ts'
+import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 import { type TemplateContext, HelmError } from '../context.ts'
 
-// The checks with which the chart's templates reject invalid values, ported to TypeScript. Names in
-// parentheses are the chart's own template helpers.
+// The validators with which the vCluster chart rejects invalid values, ported to TypeScript. Names in
+// parentheses are the chart's own Helm helpers. A validator throws a HelmError of the kind `fail` where the
+// chart calls Helm's `fail`, and of the kind `render` where Go cannot evaluate the template.
+
+/** Matches text that is empty or has only white space. */
+const blankTextPattern = /^\p{White_Space}*$/u
 
 /**
- * Rejects export targets that conflict or have no name or namespace (`vcluster.exportKubeConfig.validate`).
- * @throws TemplateError
+ * Validates the Secrets to which the kubeconfig is exported. Only one of the two settings for them may be
+ * used, and each additional Secret needs a name, a namespace or both (`vcluster.exportKubeConfig.validate`).
  */
 export function validateExportKubeConfig(context: TemplateContext): void {
   const additionalSecrets = context.getValue('exportKubeConfig.additionalSecrets')
-  if (isSecretSet(context) && isTruthyInGo(additionalSecrets))
+  if (hasSingleExportSecret(context) && isTruthyInGo(additionalSecrets)) {
     throw new HelmError(
       'fail',
       'exportKubeConfig.secret and exportKubeConfig.additionalSecrets are mutually exclusive',
       ['exportKubeConfig', 'additionalSecrets'],
     )
+  }
   if (!Array.isArray(additionalSecrets)) return
   for (const [index, secret] of (additionalSecrets as readonly Json[]).entries()) {
-    if (isObject(secret) && (hasText(secret['name']) || hasText(secret['namespace']))) continue
+    const hasNameOrNamespace = isObject(secret) && (hasText(secret['name']) || hasText(secret['namespace']))
+    if (hasNameOrNamespace) continue
     throw new HelmError(
       'fail',
       `an additional secret needs a name or a namespace: ${marshalGoJson(secret)}`,
@@ -28,80 +34,104 @@ export function validateExportKubeConfig(context: TemplateContext): void {
   }
 }
 
-function isSecretSet(context: TemplateContext): boolean {
+/**
+ * Checks whether `exportKubeConfig.secret` has a name or a namespace.
+ * @throws HelmError if it reads a key that is missing or null, because the chart expects a string there
+ */
+function hasSingleExportSecret(context: TemplateContext): boolean {
   if (!isTruthyInGo(context.getValue('exportKubeConfig.secret'))) return false
-  return ['name', 'namespace'].some((key) => {
-    const text = context.getValue(`exportKubeConfig.secret.${key}`)
-    if (text === undefined)
+  for (const key of ['name', 'namespace']) {
+    const value = context.getValue(`exportKubeConfig.secret.${key}`)
+    if (value === undefined) {
       throw new HelmError('render', 'invalid value; expected string', ['exportKubeConfig', 'secret', key])
-    return hasText(text)
-  })
+    }
+    if (hasText(value)) return true
+  }
+  return false
 }
 
-const blankText = /^\p{White_Space}*$/u
-
-const hasText = (value: Json | undefined): boolean => typeof value === 'string' && !blankText.test(value)
+function hasText(value: Json | undefined): boolean {
+  return typeof value === 'string' && !blankTextPattern.test(value)
+}
 
 /**
- * KubeVirt storage requires nodes that are virtual machines, and at most one default class
+ * Rejects storage from KubeVirt without private nodes, or with a second default storage class
  * (`vcluster.kubeVirtCSI.validate`).
- * @throws TemplateError
  */
 export function validateKubeVirtStorage(context: TemplateContext): void {
-  const path = ['deploy', 'csi', 'kubeVirt']
-  const isEnabled = (name: string): boolean => isTruthyInGo(context.getValue(name))
-  if (!isEnabled('deploy.csi.kubeVirt.enabled')) return
-  if (!isEnabled('privateNodes.enabled'))
-    throw new HelmError('fail', 'KubeVirt storage requires private nodes', path)
-  const hasClass =
-    isEnabled('deploy.csi.kubeVirt.storageClass') && isEnabled('deploy.csi.kubeVirt.storageClass.enabled')
-  if (!hasClass || !isEnabled('deploy.csi.kubeVirt.storageClass.default')) return
-  if (isEnabled('deploy.localPathProvisioner.enabled'))
+  const kubeVirtPath = ['deploy', 'csi', 'kubeVirt']
+  const isTruthy = (path: string): boolean => isTruthyInGo(context.getValue(path))
+  if (!isTruthy('deploy.csi.kubeVirt.enabled')) return
+  if (!isTruthy('privateNodes.enabled')) {
+    throw new HelmError('fail', 'KubeVirt storage requires private nodes', kubeVirtPath)
+  }
+  const createsDefaultClass =
+    isTruthy('deploy.csi.kubeVirt.storageClass') &&
+    isTruthy('deploy.csi.kubeVirt.storageClass.enabled') &&
+    isTruthy('deploy.csi.kubeVirt.storageClass.default')
+  if (createsDefaultClass && isTruthy('deploy.localPathProvisioner.enabled')) {
     throw new HelmError(
       'fail',
       'deploy.csi.kubeVirt and deploy.localPathProvisioner both create a default storage class',
-      [...path, 'storageClass', 'default'],
+      [...kubeVirtPath, 'storageClass', 'default'],
     )
+  }
+}
+
+/**
+ * Rejects a volume of the user that has the name of the chart's own volume for log files
+ * (`vcluster.fileLogging.validate`).
+ */
+export function validateLogVolume(context: TemplateContext): void {
+  if (!logsToFile(context)) return
+  const volumesPath = ['controlPlane', 'statefulSet', 'persistence', 'addVolumes']
+  const volumes = context.getValue(volumesPath.join('.'))
+  if (!Array.isArray(volumes)) return
+  for (const [index, volume] of (volumes as readonly Json[]).entries()) {
+    if (isObject(volume) && volume['name'] === 'vcluster-logs') {
+      const volumePath = [...volumesPath, String(index)]
+      throw new HelmError(
+        'fail',
+        'with logging.file, the chart creates the volume vcluster-logs itself',
+        volumePath,
+      )
+    }
+  }
 }
 
 /** Checks whether logs are also written to a file (`vcluster.fileLoggingEnabled`). */
-export const logsToFile = (context: TemplateContext): boolean =>
-  ['logging', 'logging.file', 'logging.file.enabled'].every((path) => isTruthyInGo(context.getValue(path)))
-
-/**
- * Checks that the user does not define the chart's own volume for log files
- * (`vcluster.fileLogging.validate`).
- * @throws TemplateError
- */
-export function validateLogVolume(context: TemplateContext): void {
-  const path = ['controlPlane', 'statefulSet', 'persistence', 'addVolumes']
-  const list = logsToFile(context) ? context.getValue(path.join('.')) : null
-  if (!Array.isArray(list)) return
-  const index = (list as readonly Json[]).findIndex(
-    (volume) => isObject(volume) && volume['name'] === 'vcluster-logs',
+export function logsToFile(context: TemplateContext): boolean {
+  // The sections are tested first, because reading a key of a missing section is an error.
+  return ['logging', 'logging.file', 'logging.file.enabled'].every((path) =>
+    isTruthyInGo(context.getValue(path)),
   )
-  if (index >= 0)
-    throw new HelmError('fail', 'with logging.file, the chart creates the volume vcluster-logs itself', [
-      ...path,
-      String(index),
-    ])
 }
 
 /**
- * Creates a check that rejects removed settings of volume snapshots, even if they disable something
- * (`vcluster.legacy.volumeSnapshots.validate`).
- * @throws TemplateError
+ * Creates a validator for settings that chart 0.36 removed, all of which concern volume snapshots. It rejects
+ * them whatever their value is, even if they disable something (`vcluster.legacy.volumeSnapshots.validate`).
  */
-export const createRemovedSettingsCheck =
-  (...removedPaths: readonly string[]) =>
-  ({ values }: TemplateContext): void => {
-    for (const path of removedPaths.map((dottedPath) => dottedPath.split('.'))) {
-      let node = values
-      for (const key of path.slice(0, -1)) {
-        const child = node[key]
-        node = isObject(child) ? child : {}
-      }
-      if (Object.hasOwn(node, path.at(-1) ?? ''))
-        throw new HelmError('fail', `${path.join('.')} was removed in chart 0.36`, path)
+export function createRemovedSettingsCheck(
+  ...removedPaths: readonly string[]
+): (context: TemplateContext) => void {
+  return ({ values }) => {
+    for (const dottedPath of removedPaths) {
+      const path = dottedPath.split('.')
+      if (hasSetting(values, path))
+        throw new HelmError('fail', `${dottedPath} was removed in chart 0.36`, path)
     }
   }
+}
+
+/** Checks whether the last key of a path exists, even if its value is null. */
+function hasSetting(values: JsonObject, path: readonly string[]): boolean {
+  const parentPath = path.slice(0, -1)
+  const lastKey = path.at(-1) ?? ''
+  let section = values
+  for (const key of parentPath) {
+    const child = section[key]
+    if (!isObject(child)) return false
+    section = child
+  }
+  return Object.hasOwn(section, lastKey)
+}

@@ -7,12 +7,12 @@ import {
   createRemovedSettingsCheck,
 } from './checks.ts'
 import {
-  clusterRoleRules,
-  clusterRoleTriggers,
+  conditionsNeedingClusterRole,
   clusterRoleTemplate,
   clusterRoleBindingTemplate,
-  platformRbacTemplate,
 } from './cluster-role.ts'
+import { clusterRoleRules } from './cluster-role-rules.ts'
+import { platformRbacTemplate } from './platform-rbac.ts'
 import {
   buildContainerSecurityContext,
   podFieldVariables,
@@ -23,11 +23,10 @@ import {
   formatKubernetesImageTag,
 } from './container.ts'
 import { etcdStatefulSetTemplate } from './etcd.ts'
+import { limitRangeTemplate, resourceQuotaTemplate } from './resource-limits.ts'
 import {
-  limitRangeTemplate,
-  extraManifestsTemplate,
+  hostManifestsTemplate,
   podDisruptionBudgetTemplate,
-  resourceQuotaTemplate,
   serviceAccountTemplate,
   workloadServiceAccountTemplate,
 } from './objects.ts'
@@ -41,14 +40,10 @@ import {
   headlessServiceTemplate,
   controlPlaneServiceTemplate,
 } from './services.ts'
-import { roleRules, roleTemplate, roleBindingTemplate } from './shared-rules.ts'
-import {
-  configSecretTemplate,
-  computeConfigHash,
-  chooseWorkloadKind,
-  statefulSetTemplate,
-  buildDeploymentStrategy,
-} from './statefulset.ts'
+import { roleTemplate, roleBindingTemplate } from './role.ts'
+import { roleRules } from './role-rules.ts'
+import { configSecretTemplate, computeConfigHash } from './config-secret.ts'
+import { chooseWorkloadKind, statefulSetTemplate, buildDeploymentStrategy } from './statefulset.ts'
 import {
   renderAddedVolumes,
   buildBaseVolumeMounts,
@@ -60,19 +55,16 @@ import { serviceMonitorTemplate, metricsEndpoints } from './monitoring.ts'
 import { namedTemplates } from './named-templates.ts'
 import { tlsRouteTemplate, ingressTemplate, renderTemplatedSpec } from './routes.ts'
 
-// Assembles the newest built-in version of the vCluster chart from its templates, which are ported to
-// TypeScript. The "parts" are pieces of those templates that older versions replace.
+// Assembles the newest built-in version of the vCluster chart from its Helm templates, which are ported to
+// TypeScript. Each older version is derived from this one, by replacing whole templates or the parts of them
+// that are listed here.
 
-/**
- * Joins the chart's name and version into a valid label value, which has at most 63 characters and no `+` or
- * `@` (`vcluster.version.label`).
- */
-const formatChartLabel = ({ chart }: TemplateContext): string =>
-  truncateBytes(63, `${chart.name}-${chart.version}`.replaceAll(/[+@]/g, '_'))
+const maxLabelValueLength = 63
 
 /** The parts for Services, routes, monitoring and policies. */
-const network: NetworkParts = {
+const networkParts: NetworkParts = {
   getSelectorReleaseName: (context) => context.release.name,
+  // Only older charts can leave the control plane's pods to another cluster.
   deploysControlPlanePods: () => true,
   buildExtraServicePorts: buildSleepModeWakePorts,
   metricsEndpoints,
@@ -84,19 +76,17 @@ const network: NetworkParts = {
   namedTemplates,
 }
 
-// templates/_rbac.tpl and the rules of role.yaml and clusterrole.yaml
-
 /** The parts for roles and their bindings. */
-const rbac: RbacParts = {
+const rbacParts: RbacParts = {
   roleRules,
   clusterRoleRules,
-  conditionsNeedingClusterRole: clusterRoleTriggers,
+  conditionsNeedingClusterRole,
   spansNamespaces: whenTruthy('sync.toHost.namespaces.enabled'),
   readPlatformKeyLocation,
 }
 
 /** The parts for the pods of the control plane and etcd. */
-const workload: WorkloadParts = {
+const workloadParts: WorkloadParts = {
   valueValidators: [
     validateExportKubeConfig,
     createRemovedSettingsCheck('deploy.volumeSnapshotController'),
@@ -112,6 +102,7 @@ const workload: WorkloadParts = {
   buildKubernetesInitContainers,
   formatKubernetesImageTag,
   computeConfigHash,
+  // Only older charts print the release name in some labels without quotes.
   placesWithUnquotedReleaseName: [],
   buildProbeTimings,
   buildContainerSecurityContext,
@@ -124,7 +115,7 @@ const workload: WorkloadParts = {
   etcdProbePaths: { liveness: '/livez', startup: '/readyz' },
 }
 
-/** The newest chart minor version. */
+/** The templates of the newest chart by their file name, and the parts that they use. */
 export const chart: ChartTemplates = {
   templates: {
     'clusterrole.yaml': clusterRoleTemplate,
@@ -136,7 +127,7 @@ export const chart: ChartTemplates = {
     'headless-service.yaml': headlessServiceTemplate,
     'ingress.yaml': ingressTemplate,
     'limitrange.yaml': limitRangeTemplate,
-    'manifests.yaml': extraManifestsTemplate,
+    'manifests.yaml': hostManifestsTemplate,
     'networkpolicy.yaml': networkPoliciesTemplate,
     'platform-rbac.yaml': platformRbacTemplate,
     'pod-disruption-budget.yaml': podDisruptionBudgetTemplate,
@@ -152,8 +143,17 @@ export const chart: ChartTemplates = {
   },
   versionSpecific: {
     formatChartLabel,
-    ...network,
-    ...rbac,
-    ...workload,
+    ...networkParts,
+    ...rbacParts,
+    ...workloadParts,
   },
+}
+
+/**
+ * Joins the chart's name and version into a valid label value, which may not contain `+` or `@`. Ports the
+ * Helm helper `vcluster.version.label`.
+ */
+function formatChartLabel(context: TemplateContext): string {
+  const nameAndVersion = `${context.chart.name}-${context.chart.version}`
+  return truncateBytes(maxLabelValueLength, nameAndVersion.replaceAll(/[+@]/g, '_'))
 }

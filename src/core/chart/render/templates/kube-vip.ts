@@ -5,31 +5,27 @@ import { HelmError } from '../context.ts'
 // If kube-vip is enabled, the chart adds network capabilities to the control plane's container. This file
 // reproduces that, including the errors that Helm reports for malformed values.
 
-export const securityContextSetting = 'controlPlane.statefulSet.security.containerSecurityContext'
-const securityContextPath = securityContextSetting.split('.')
+export const containerSecurityContextPath = 'controlPlane.statefulSet.security.containerSecurityContext'
+const securityContextKeys = containerSecurityContextPath.split('.')
+const capabilitiesKeys = [...securityContextKeys, 'capabilities']
 
 /**
- * Appends the capabilities that kube-vip needs to those of a security context, without duplicates.
- * @throws TemplateError if the user's capabilities have the wrong type
+ * Appends the capabilities that kube-vip needs to the `add` list of a security context, without duplicates.
+ * @throws HelmError of the kind `render` (Go cannot evaluate the template) if a value has the wrong type
  */
-export function addKubeVipCapabilities(securityContext: Json | undefined): JsonObject {
-  const context = requireMap(securityContext, securityContextPath)
-  const userCapabilities = context['capabilities']
-  const capabilities = isTruthyInGo(userCapabilities)
-    ? requireMap(userCapabilities, [...securityContextPath, 'capabilities'])
-    : {}
-  const capabilityNames = [...readAddedCapabilities(capabilities['add']), 'NET_ADMIN', 'NET_RAW']
-  return { ...context, capabilities: { ...capabilities, add: removeDuplicates(capabilityNames) } }
+export function addKubeVipCapabilities(userSecurityContext: Json | undefined): JsonObject {
+  const securityContext = requireMap(userSecurityContext, securityContextKeys)
+  const userCapabilities = securityContext['capabilities']
+  const capabilities = isTruthyInGo(userCapabilities) ? requireMap(userCapabilities, capabilitiesKeys) : {}
+  const addList = removeDuplicates([...readUserAddList(capabilities), 'NET_ADMIN', 'NET_RAW'])
+  return { ...securityContext, capabilities: { ...capabilities, add: addList } }
 }
 
-function readAddedCapabilities(add: Json | undefined): JsonArray {
-  if (!isTruthyInGo(add)) return []
-  if (Array.isArray(add)) return add as JsonArray
-  throw new HelmError('render', 'cannot concat this type as a list', [
-    ...securityContextPath,
-    'capabilities',
-    'add',
-  ])
+function readUserAddList(capabilities: JsonObject): JsonArray {
+  const addList = capabilities['add']
+  if (!isTruthyInGo(addList)) return []
+  if (Array.isArray(addList)) return addList as JsonArray
+  throw new HelmError('render', 'cannot concat this type as a list', [...capabilitiesKeys, 'add'])
 }
 
 function requireMap(value: Json | undefined, path: readonly string[]): JsonObject {
@@ -39,10 +35,10 @@ function requireMap(value: Json | undefined, path: readonly string[]): JsonObjec
 
 /** Keeps the first of equal items, like sprig's `uniq`. */
 function removeDuplicates(items: JsonArray): JsonArray {
-  const seen = new Map<string, Json>()
+  const itemsByJson = new Map<string, Json>()
   for (const item of items) {
-    const key = marshalGoJson(item)
-    if (!seen.has(key)) seen.set(key, item)
+    const json = marshalGoJson(item)
+    if (!itemsByJson.has(json)) itemsByJson.set(json, item)
   }
-  return [...seen.values()]
+  return [...itemsByJson.values()]
 }

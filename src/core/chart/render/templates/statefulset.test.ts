@@ -6,7 +6,7 @@ import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { coalesceValues } from '../../../text/values/coalesce.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
-import { renderConfigYaml } from './statefulset.ts'
+import { renderConfigYaml } from './config-secret.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
 

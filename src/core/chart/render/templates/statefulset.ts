@@ -1,12 +1,10 @@
-import type { DeploymentSpec, DeploymentStrategy, StatefulSetSpec } from 'kubernetes-types/apps/v1'
-import type { PodSpec, PodTemplateSpec, Secret } from 'kubernetes-types/core/v1'
+import type { DeploymentStrategy, StatefulSetSpec } from 'kubernetes-types/apps/v1'
+import type { Container, PodSpec, PodTemplateSpec } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import { coerceToInt, isTruthyInGo } from '../../../text/go/print.ts'
-import { toYaml, compareGoYamlKeys } from '../../../text/go/to-yaml.ts'
-import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
-import { type TemplateContext, type ReleaseLabelPlace, type Template, HelmError } from '../context.ts'
-import { configYamlBySecret } from '../manifests.ts'
+import type { Json } from '../../../text/json.ts'
+import type { KubernetesObject, TemplateContext, ReleaseLabelPlace, Template } from '../context.ts'
 import { buildControlPlaneContainer, buildInitContainers } from './container.ts'
 import {
   emulateToYamlIfSet,
@@ -15,279 +13,195 @@ import {
   emulateToYamlItems,
   emulateToYaml,
 } from './helm-idioms.ts'
-import {
-  usesEmbeddedDatabase,
-  buildPluginSidecars,
-  buildControlPlaneVolumes,
-  buildVolumeClaimTemplates,
-} from './volumes.ts'
+import { buildPluginSidecars } from './plugins.ts'
+import { usesEmbeddedDatabase, buildControlPlaneVolumes, buildVolumeClaimTemplates } from './volumes.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 
-// A TypeScript port of the chart's templates/statefulset.yaml and config-secret.yaml: the control plane's
-// workload and its configuration. `context.parts` holds the pieces that differ between chart versions.
+// The workload of vCluster's control plane, which is a StatefulSet or a Deployment, ported from the chart's
+// templates/statefulset.yaml. The `emulate…` functions return the value that YAML would read from the text
+// that the chart prints.
 //
-// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
-// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
-// value is empty.
+// Whatever differs between chart versions is called through `context.versionSpecific`. The exports of the
+// same name in this file are the variants of the newest chart.
 
-/** Fields of the control plane's spec that only a Deployment has. */
-const buildDeploymentFields = (context: TemplateContext): Pick<DeploymentSpec, 'strategy'> => ({
-  strategy: context.versionSpecific.buildDeploymentStrategy(context),
-})
+const minKubeMinorForRetentionPolicy = 27
 
-/** Starts new pods before old ones end. */
-export const buildRollingUpdateStrategy = (context: TemplateContext): DeploymentStrategy => ({
-  rollingUpdate: {
-    maxSurge: 1,
-    maxUnavailable:
-      coerceToInt(context.getValue('controlPlane.statefulSet.highAvailability.replicas')) === 1 ? 0 : 1,
-  },
-  type: 'RollingUpdate',
-})
-
-/** Chooses `Recreate` for SQLite, so that two pods never use the database at the same time. */
-export const buildDeploymentStrategy = (context: TemplateContext): DeploymentStrategy =>
-  usesEmbeddedDatabase(context) ? { type: 'Recreate' } : buildRollingUpdateStrategy(context)
-
-/** Builds the scheduling and security context of the control-plane pods. */
-const buildSchedulingFields = (context: TemplateContext): Partial<PodSpec> => ({
-  ...emulateUnquotedIfSet('priorityClassName', readStatefulSetValue(context, 'scheduling.priorityClassName')),
-  ...emulateToYamlIfSet('securityContext', readStatefulSetValue(context, 'security.podSecurityContext')),
-  ...emulateToYamlIfSet('nodeSelector', readStatefulSetValue(context, 'scheduling.nodeSelector')),
-  ...emulateToYamlIfSet('affinity', readStatefulSetValue(context, 'scheduling.affinity')),
-  ...emulateToYamlIfSet(
-    'topologySpreadConstraints',
-    readStatefulSetValue(context, 'scheduling.topologySpreadConstraints'),
-  ),
-  ...emulateToYamlIfSet('tolerations', readStatefulSetValue(context, 'scheduling.tolerations')),
-})
-
-const readStatefulSetValue = (context: TemplateContext, path: string): Json | undefined =>
-  context.getValue(`controlPlane.statefulSet.${path}`)
-
-/** Returns the service account of the control plane and its etcd. */
-export function renderServiceAccountName(context: TemplateContext): string {
-  const name = context.getValue('controlPlane.advanced.serviceAccount.name')
-  return emulateUnquotedValue(isTruthyInGo(name) ? name : `vc-${context.release.name}`)
-}
-
-/**
- * Builds the control-plane pod. Settings that an older chart lacks are never in its values, so they need no
- * version-specific parts.
- */
-const buildPodSpec = (context: TemplateContext): PodSpec => ({
-  ...emulateToYamlIfSet('hostAliases', context.getValue('controlPlane.statefulSet.hostAliases')),
-  ...emulateUnquotedIfSet('runtimeClassName', context.getValue('controlPlane.statefulSet.runtimeClassName')),
-  terminationGracePeriodSeconds: hasOldBehaviour(context, 'short-grace-period') ? 10 : 15,
-  ...buildSchedulingFields(context),
-  ...emulateUnquotedIfSet('dnsPolicy', context.getValue('controlPlane.statefulSet.dnsPolicy')),
-  ...emulateToYamlIfSet('dnsConfig', context.getValue('controlPlane.statefulSet.dnsConfig')),
-  serviceAccountName: renderServiceAccountName(context),
-  volumes: buildControlPlaneVolumes(context),
-  ...(!isTruthyInGo(context.getValue('experimental.syncSettings.disableSync')) && {
-    initContainers: buildInitContainers(context),
-  }),
-  enableServiceLinks: emulateUnquotedValue(context.getValue('controlPlane.statefulSet.enableServiceLinks')),
-  containers: [
-    buildControlPlaneContainer(context),
-    ...buildPluginSidecars(context),
-    ...emulateToYamlItems<never>(context.getValue('controlPlane.statefulSet.sidecarContainers')),
-  ],
-})
-
-/**
- * Returns the release name for a label or selector. Where the chart omits the quotes, a name like `123`
- * becomes a number.
- */
-export const renderReleaseLabel = (
-  { versionSpecific, release }: TemplateContext,
-  place: ReleaseLabelPlace,
-): string =>
-  versionSpecific.placesWithUnquotedReleaseName.includes(place)
-    ? emulateUnquotedValue(release.name)
-    : release.name
-
-/**
- * Fields of the control plane's spec that only a StatefulSet has. The retention policy needs Kubernetes 1.27
- * or later.
- */
-const buildStatefulSetFields = (context: TemplateContext): Partial<StatefulSetSpec> => ({
-  ...(coerceToInt(context.kubeVersion.minor) >= 27 && {
-    persistentVolumeClaimRetentionPolicy: {
-      whenDeleted: emulateUnquotedValue(
-        context.getValue('controlPlane.statefulSet.persistence.volumeClaim.retentionPolicy'),
-      ),
-    },
-  }),
-  serviceName: emulateUnquotedValue(`${context.release.name}-headless`),
-  podManagementPolicy: emulateUnquotedValue(
-    context.getValue('controlPlane.statefulSet.scheduling.podManagementPolicy'),
-  ),
-  ...buildVolumeClaimTemplates(context),
-})
-
-/**
- * Builds the control plane's StatefulSet or Deployment. `statefulSetTemplate` also validates the values
- * first.
- */
-export const controlPlaneTemplate: Template = (context) => {
-  const kind = context.versionSpecific.chooseWorkloadKind(context)
-  const object = {
-    apiVersion: 'apps/v1',
-    kind,
-    metadata: buildMetadata(context),
-    spec: buildWorkloadSpec(
-      context,
-      kind === 'StatefulSet' ? buildStatefulSetFields(context) : buildDeploymentFields(context),
-    ),
-  }
-  return [object]
-}
-
-const buildWorkloadSpec = <T extends Partial<StatefulSetSpec & DeploymentSpec>>(
-  context: TemplateContext,
-  kindSpecificFields: T,
-): T & Pick<StatefulSetSpec, 'selector' | 'replicas' | 'template'> => ({
-  selector: { matchLabels: { app: 'vcluster', release: renderReleaseLabel(context, 'selector') } },
-  ...kindSpecificFields,
-  replicas: emulateUnquotedValue(context.getValue('controlPlane.statefulSet.highAvailability.replicas')),
-  template: buildPodTemplate(context),
-})
-
-const buildMetadata = (context: TemplateContext): ObjectMeta => ({
-  name: emulateUnquotedValue(context.release.name),
-  namespace: emulateUnquotedValue(context.release.namespace),
-  labels: {
-    app: 'vcluster',
-    chart: context.versionSpecific.formatChartLabel(context),
-    release: renderReleaseLabel(context, 'workload'),
-    heritage: 'Helm',
-    ...emulateToYaml<Record<string, string>>(context.getValue('controlPlane.statefulSet.labels')),
-  },
-  ...emulateToYamlIfSet(
-    'annotations',
-    mergeLikeSprig(
-      {},
-      context.getValue('controlPlane.statefulSet.annotations'),
-      context.getValue('controlPlane.advanced.globalMetadata.annotations'),
-    ),
-  ),
-})
-
-/** Computes the hash before building the spec, which may change the values. */
-function buildPodTemplate(context: TemplateContext): PodTemplateSpec {
-  const pods = 'controlPlane.statefulSet.pods'
-  return {
-    metadata: {
-      annotations: {
-        vClusterConfigHash: context.versionSpecific.computeConfigHash(context),
-        ...emulateToYaml<Record<string, string>>(context.getValue(`${pods}.annotations`)),
-      },
-      labels: {
-        app: 'vcluster',
-        release: renderReleaseLabel(context, 'pods'),
-        ...emulateToYaml<Record<string, string>>(context.getValue(`${pods}.labels`)),
-      },
-    },
-    spec: buildPodSpec(context),
-  }
-}
-
-// templates/statefulset.yaml
-
-/** The control plane's workload; the chart first checks values that belong to no other template. */
 export const statefulSetTemplate: Template = (context) => {
-  for (const check of context.versionSpecific.valueValidators) check(context)
-  return controlPlaneTemplate(context)
+  runValueValidators(context)
+  return [buildControlPlaneWorkload(context)]
 }
 
-/** Caches the YAML of each section. Sections are shared between renders while the user types. */
-const yamlCache = new WeakMap<object, { readonly key: string; readonly text: string }>()
-
 /**
- * Returns the `toYaml` of a whole values tree, identical to Go's output, without the final newline. Empty if
- * a value cannot be written.
+ * Runs the chart's general validators. The chart calls them from this template, although they also concern
+ * other settings.
+ * @throws HelmError if the values are invalid
  */
-export function renderConfigYaml(values: JsonObject): string {
-  const keys = Object.keys(values).toSorted(compareGoYamlKeys)
-  if (keys.length === 0) return toYaml(values)
-  const sections = keys.map((key) => renderSectionYaml(key, values[key] ?? null))
-  // An empty section means that `toYaml` failed.
-  return sections.includes('') ? '' : sections.join('\n')
+export function runValueValidators(context: TemplateContext): void {
+  for (const validate of context.versionSpecific.valueValidators) {
+    validate(context)
+  }
 }
 
-function renderSectionYaml(key: string, value: Json): string {
-  if (typeof value !== 'object' || value === null) return toYaml({ [key]: value })
-  const cacheEntry = yamlCache.get(value)
-  if (cacheEntry?.key === key) return cacheEntry.text
-  const text = toYaml({ [key]: value })
-  yamlCache.set(value, { key, text })
-  return text
-}
-
-/**
- * Returns the annotation that restarts the pod when the values change (`vcluster.vClusterConfigHash`): the
- * hexadecimal SHA-256 of the base64 text. Node pools can change without a restart, so
- * `privateNodes.autoNodes` is excluded.
- */
-export function computeConfigHash(context: TemplateContext): string {
-  const { values, encodings } = context
-  const privateNodes = values['privateNodes']
-  if (!isObject(privateNodes))
-    throw new HelmError('render', 'wrong type for value; expected map[string]interface {}', ['privateNodes'])
-  const hashedYaml = hasOldBehaviour(context, 'hash-of-private-nodes-only')
-    ? toYaml(omitAutoNodes(privateNodes))
-    : renderConfigYaml({ ...values, privateNodes: omitAutoNodes(privateNodes) })
-  return encodings.sha256(encodings.base64(hashedYaml))
-}
-
-/** Caches the copy without `autoNodes`, so that its YAML is generated once. */
-const privateNodesCache = new WeakMap<JsonObject, JsonObject>()
-
-function omitAutoNodes(privateNodes: JsonObject): JsonObject {
-  const cachedCopy = privateNodesCache.get(privateNodes)
-  if (cachedCopy) return cachedCopy
-  const { autoNodes: _, ...rest } = privateNodes
-  privateNodesCache.set(privateNodes, rest)
-  return rest
+export function buildControlPlaneWorkload(context: TemplateContext): KubernetesObject & { spec: object } {
+  const kind = context.versionSpecific.chooseWorkloadKind(context)
+  const metadata = buildWorkloadMetadata(context)
+  const kindSpecificFields =
+    kind === 'StatefulSet'
+      ? buildStatefulSetFields(context)
+      : { strategy: context.versionSpecific.buildDeploymentStrategy(context) }
+  const spec = {
+    selector: { matchLabels: { app: 'vcluster', release: renderReleaseLabel(context, 'selector') } },
+    ...kindSpecificFields,
+    replicas: emulateUnquotedValue<number>(readSetting(context, 'highAvailability.replicas')),
+    template: buildPodTemplate(context),
+  }
+  return { apiVersion: 'apps/v1', kind, metadata, spec }
 }
 
 /**
- * Returns the kind of the control plane's workload (`vcluster.kind`): embedded etcd needs stable names even
+ * Ports the Helm helper `vcluster.kind`. Embedded etcd needs the stable pod names of a StatefulSet even
  * without a volume claim.
  */
-export const chooseWorkloadKind = (context: TemplateContext): 'StatefulSet' | 'Deployment' =>
-  context.versionSpecific.isVolumeClaimEnabled(context) ||
-  isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
-    ? 'StatefulSet'
-    : 'Deployment'
+export function chooseWorkloadKind(context: TemplateContext): 'StatefulSet' | 'Deployment' {
+  const needsStatefulSet =
+    context.versionSpecific.isVolumeClaimEnabled(context) ||
+    isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
+  return needsStatefulSet ? 'StatefulSet' : 'Deployment'
+}
 
-// templates/config-secret.yaml
+/** Chooses `Recreate` for SQLite, so that two pods never use the database at the same time. */
+export function buildDeploymentStrategy(context: TemplateContext): DeploymentStrategy {
+  return usesEmbeddedDatabase(context) ? { type: 'Recreate' } : buildRollingUpdateStrategy(context)
+}
 
-/** The Secret that passes the effective values to the control plane. */
-export const configSecretTemplate: Template = (context) => {
-  const { release, versionSpecific, values, encodings } = context
-  const config = renderConfigYaml(values)
-  const object = {
-    apiVersion: 'v1',
-    kind: 'Secret',
-    metadata: {
-      name: `vc-config-${release.name}`,
-      namespace: emulateUnquotedValue(release.namespace),
-      labels: {
-        app: 'vcluster',
-        chart: versionSpecific.formatChartLabel(context),
-        release: release.name,
-        heritage: 'Helm',
-      },
-      ...emulateToYamlIfSet(
-        'annotations',
+/** Builds a strategy that starts new pods before old ones end. */
+export function buildRollingUpdateStrategy(context: TemplateContext): DeploymentStrategy {
+  const hasSingleReplica = coerceToInt(readSetting(context, 'highAvailability.replicas')) === 1
+  return { rollingUpdate: { maxSurge: 1, maxUnavailable: hasSingleReplica ? 0 : 1 }, type: 'RollingUpdate' }
+}
+
+/**
+ * Returns the value of the label `release` in one place of the chart. Older charts omit the quotes in some
+ * places, where a release name like `123` then becomes a number.
+ */
+export function renderReleaseLabel(context: TemplateContext, place: ReleaseLabelPlace): string {
+  const isUnquoted = context.versionSpecific.placesWithUnquotedReleaseName.includes(place)
+  return isUnquoted ? emulateUnquotedValue(context.release.name) : context.release.name
+}
+
+/** Returns the name of the service account of the control plane and its etcd. */
+export function renderServiceAccountName(context: TemplateContext): string {
+  const configuredName = context.getValue('controlPlane.advanced.serviceAccount.name')
+  return emulateUnquotedValue(isTruthyInGo(configuredName) ? configuredName : `vc-${context.release.name}`)
+}
+
+/** Reads a setting of the workload. They are all below `statefulSet`, even for a Deployment. */
+function readSetting(context: TemplateContext, relativePath: string): Json | undefined {
+  return context.getValue(`controlPlane.statefulSet.${relativePath}`)
+}
+
+function buildWorkloadMetadata(context: TemplateContext): ObjectMeta {
+  return {
+    name: emulateUnquotedValue(context.release.name),
+    namespace: emulateUnquotedValue(context.release.namespace),
+    labels: {
+      app: 'vcluster',
+      chart: context.versionSpecific.formatChartLabel(context),
+      release: renderReleaseLabel(context, 'workload'),
+      heritage: 'Helm',
+      ...emulateToYaml<Record<string, string>>(readSetting(context, 'labels')),
+    },
+    ...emulateToYamlIfSet(
+      'annotations',
+      mergeLikeSprig(
+        {},
+        readSetting(context, 'annotations'),
         context.getValue('controlPlane.advanced.globalMetadata.annotations'),
       ),
+    ),
+  }
+}
+
+/** Builds the fields of the spec that a StatefulSet has, but a Deployment does not. */
+function buildStatefulSetFields(context: TemplateContext): Partial<StatefulSetSpec> {
+  return {
+    ...buildRetentionPolicy(context),
+    serviceName: emulateUnquotedValue(`${context.release.name}-headless`),
+    podManagementPolicy: emulateUnquotedValue(readSetting(context, 'scheduling.podManagementPolicy')),
+    ...buildVolumeClaimTemplates(context),
+  }
+}
+
+function buildRetentionPolicy(
+  context: TemplateContext,
+): Pick<StatefulSetSpec, 'persistentVolumeClaimRetentionPolicy'> {
+  const isSupportedByHost = coerceToInt(context.kubeVersion.minor) >= minKubeMinorForRetentionPolicy
+  if (!isSupportedByHost) return {}
+  const retentionPolicy = readSetting(context, 'persistence.volumeClaim.retentionPolicy')
+  return { persistentVolumeClaimRetentionPolicy: { whenDeleted: emulateUnquotedValue(retentionPolicy) } }
+}
+
+function buildPodTemplate(context: TemplateContext): PodTemplateSpec {
+  // The order matters. The metadata contains a hash of the values, and building the spec can change the
+  // values, for example by adding capabilities for kube-vip.
+  const metadata = buildPodMetadata(context)
+  const spec = buildPodSpec(context)
+  return { metadata, spec }
+}
+
+function buildPodMetadata(context: TemplateContext): ObjectMeta {
+  return {
+    annotations: {
+      vClusterConfigHash: context.versionSpecific.computeConfigHash(context),
+      ...emulateToYaml<Record<string, string>>(readSetting(context, 'pods.annotations')),
     },
-    type: 'Opaque',
-    data: { 'config.yaml': encodings.base64(config) },
-  } satisfies Secret
-  configYamlBySecret.set(object, config)
-  return [object]
+    labels: {
+      app: 'vcluster',
+      release: renderReleaseLabel(context, 'pods'),
+      ...emulateToYaml<Record<string, string>>(readSetting(context, 'pods.labels')),
+    },
+  }
+}
+
+/**
+ * Builds the pod spec for every chart version. If an older chart lacks a setting, its values cannot contain
+ * it, so the field is simply left out.
+ */
+function buildPodSpec(context: TemplateContext): PodSpec {
+  return {
+    ...emulateToYamlIfSet('hostAliases', readSetting(context, 'hostAliases')),
+    ...emulateUnquotedIfSet('runtimeClassName', readSetting(context, 'runtimeClassName')),
+    terminationGracePeriodSeconds: hasOldBehaviour(context, 'short-grace-period') ? 10 : 15,
+    ...buildSchedulingAndSecurityFields(context),
+    ...emulateUnquotedIfSet('dnsPolicy', readSetting(context, 'dnsPolicy')),
+    ...emulateToYamlIfSet('dnsConfig', readSetting(context, 'dnsConfig')),
+    serviceAccountName: renderServiceAccountName(context),
+    volumes: buildControlPlaneVolumes(context),
+    ...buildInitContainersField(context),
+    enableServiceLinks: emulateUnquotedValue(readSetting(context, 'enableServiceLinks')),
+    containers: [
+      buildControlPlaneContainer(context),
+      ...buildPluginSidecars(context),
+      ...emulateToYamlItems<Container>(readSetting(context, 'sidecarContainers')),
+    ],
+  }
+}
+
+function buildSchedulingAndSecurityFields(context: TemplateContext): Partial<PodSpec> {
+  return {
+    ...emulateUnquotedIfSet('priorityClassName', readSetting(context, 'scheduling.priorityClassName')),
+    ...emulateToYamlIfSet('securityContext', readSetting(context, 'security.podSecurityContext')),
+    ...emulateToYamlIfSet('nodeSelector', readSetting(context, 'scheduling.nodeSelector')),
+    ...emulateToYamlIfSet('affinity', readSetting(context, 'scheduling.affinity')),
+    ...emulateToYamlIfSet(
+      'topologySpreadConstraints',
+      readSetting(context, 'scheduling.topologySpreadConstraints'),
+    ),
+    ...emulateToYamlIfSet('tolerations', readSetting(context, 'scheduling.tolerations')),
+  }
+}
+
+function buildInitContainersField(context: TemplateContext): Pick<PodSpec, 'initContainers'> {
+  const isSyncDisabled = isTruthyInGo(context.getValue('experimental.syncSettings.disableSync'))
+  return isSyncDisabled ? {} : { initContainers: buildInitContainers(context) }
 }

@@ -1,61 +1,73 @@
-import { toGoString } from '../../../text/go/print.ts'
-import type { TemplateCondition, PolicyRulesBuilder } from '../context.ts'
+import { isTruthyInGo, toGoString } from '../../../text/go/print.ts'
+import type { TemplateCondition, PolicyRulesBuilder, TemplateContext } from '../context.ts'
 import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './rbac.ts'
 import { whenTruthy, whenAny } from './conditions.ts'
 
-// The RBAC rules that the chart renders for volume snapshots, ported from its templates to TypeScript.
+// The RBAC rules for volume snapshots, ported from the vCluster chart's templates/role.yaml and
+// clusterrole.yaml. Each snapshot resource has two rules: `watch` is granted only if the resource is synced,
+// whereas the other verbs can also be granted without syncing.
 
-// templates/_rbac.tpl, vcluster.enableVolumeSnapshotRules
+const snapshotApiGroup = 'snapshot.storage.k8s.io'
+const allVerbsExceptWatch = ['create', 'delete', 'patch', 'update', 'get', 'list']
 
-const hasPrivateNodes = whenTruthy('privateNodes.enabled')
+const whenSnapshotsSynced = whenTruthy('sync.toHost.volumeSnapshots.enabled')
+export const whenSnapshotContentsSynced = whenTruthy('sync.toHost.volumeSnapshotContents.enabled')
+export const whenSnapshotClassesSynced = whenTruthy('sync.fromHost.volumeSnapshotClasses.enabled')
+
+/** The rules of the Role. They are rendered in the order of these keys. */
+export const snapshotRoleRules = {
+  volumeSnapshots: grantIfSyncedOrEnabled(whenSnapshotsSynced, 'volumesnapshots', allVerbsExceptWatch),
+  volumeSnapshotsWatch: grantWatchIfSynced(whenSnapshotsSynced, 'volumesnapshots'),
+}
+
+/**
+ * The rules of the ClusterRole, for the two cluster-scoped resources. They are rendered in the order of these
+ * keys.
+ */
+export const snapshotClusterRoleRules = {
+  snapshotClasses: grantIfSyncedOrEnabled(whenSnapshotClassesSynced, 'volumesnapshotclasses', [
+    'get',
+    'list',
+  ]),
+  snapshotClassesWatch: grantWatchIfSynced(whenSnapshotClassesSynced, 'volumesnapshotclasses'),
+  snapshotContents: grantIfSyncedOrEnabled(
+    whenSnapshotContentsSynced,
+    'volumesnapshotcontents',
+    allVerbsExceptWatch,
+  ),
+  snapshotContentsWatch: grantWatchIfSynced(whenSnapshotContentsSynced, 'volumesnapshotcontents'),
+}
+
+/** The control plane may read persistent volumes if it syncs them or takes snapshots of them. */
+export const persistentVolumeReadOnlyRules = grantRulesWhen(
+  whenAny(whenTruthy('sync.toHost.persistentVolumes.enabled'), grantsSnapshotRulesWithoutSync),
+  buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
+)
 
 /**
  * Checks whether the snapshot rules are granted even if nothing is synced. By default they are, unless the
  * nodes are private.
+ *
+ * Source: the Helm helper `vcluster.enableVolumeSnapshotRules` in templates/_rbac.tpl.
  */
-export const needsVolumeSnapshotRules: TemplateCondition = (context) => {
-  const enabled = toGoString(context.getValue('rbac.enableVolumeSnapshotRules.enabled'))
-  return enabled === 'true' || (enabled === 'auto' && !hasPrivateNodes(context))
+export function grantsSnapshotRulesWithoutSync(context: TemplateContext): boolean {
+  const switchValue = toGoString(context.getValue('rbac.enableVolumeSnapshotRules.enabled'))
+  if (switchValue !== 'auto') return switchValue === 'true'
+  return !isTruthyInGo(context.getValue('privateNodes.enabled'))
 }
 
-// templates/_rbac.tpl, role.yaml and clusterrole.yaml
-
-const snapshotApiGroup = 'snapshot.storage.k8s.io'
-const editVerbs = ['create', 'delete', 'patch', 'update', 'get', 'list']
-const syncsSnapshots = whenTruthy('sync.toHost.volumeSnapshots.enabled')
-
-/** These two resources are cluster-scoped, so syncing them needs a ClusterRole. */
-export const syncsSnapshotContents = whenTruthy('sync.toHost.volumeSnapshotContents.enabled')
-export const syncsSnapshotClasses = whenTruthy('sync.fromHost.volumeSnapshotClasses.enabled')
-
-const grantWatch = (isSynced: TemplateCondition, resource: string): PolicyRulesBuilder =>
-  grantRulesWhen(isSynced, buildPolicyRule(snapshotApiGroup, [resource], ['watch']))
-const grantAccess = (
-  isSynced: TemplateCondition,
+/** Grants the verbs if the resource is synced, or if `rbac.enableVolumeSnapshotRules` asks for them. */
+function grantIfSyncedOrEnabled(
+  whenSynced: TemplateCondition,
   resource: string,
   verbs: readonly string[],
-): PolicyRulesBuilder =>
-  grantRulesWhen(
-    whenAny(isSynced, needsVolumeSnapshotRules),
+): PolicyRulesBuilder {
+  return grantRulesWhen(
+    whenAny(whenSynced, grantsSnapshotRulesWithoutSync),
     buildPolicyRule(snapshotApiGroup, [resource], verbs),
   )
-
-/** The rules of the Role, in their order. */
-export const snapshotRoleRules = {
-  volumeSnapshots: grantAccess(syncsSnapshots, 'volumesnapshots', editVerbs),
-  volumeSnapshotsWatch: grantWatch(syncsSnapshots, 'volumesnapshots'),
 }
 
-/** The rules of the ClusterRole, in their order. */
-export const snapshotClusterRoleRules = {
-  snapshotClasses: grantAccess(syncsSnapshotClasses, 'volumesnapshotclasses', ['get', 'list']),
-  snapshotClassesWatch: grantWatch(syncsSnapshotClasses, 'volumesnapshotclasses'),
-  snapshotContents: grantAccess(syncsSnapshotContents, 'volumesnapshotcontents', editVerbs),
-  snapshotContentsWatch: grantWatch(syncsSnapshotContents, 'volumesnapshotcontents'),
+function grantWatchIfSynced(whenSynced: TemplateCondition, resource: string): PolicyRulesBuilder {
+  return grantRulesWhen(whenSynced, buildPolicyRule(snapshotApiGroup, [resource], ['watch']))
 }
-
-/** The control plane may read persistent volumes if it syncs them or takes snapshots of them. */
-export const readPersistentVolumesRules = grantRulesWhen(
-  whenAny(whenTruthy('sync.toHost.persistentVolumes.enabled'), needsVolumeSnapshotRules),
-  buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
-)

@@ -1,15 +1,9 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
-import type { Container, Volume, VolumeMount, PersistentVolumeClaim } from 'kubernetes-types/core/v1'
-import {
-  toGoStringOrEmpty,
-  isTruthyInGo,
-  sortGoKeys,
-  printAndParseInQuotes,
-  toGoString,
-} from '../../../text/go/print.ts'
+import type { Volume, VolumeMount, PersistentVolumeClaim } from 'kubernetes-types/core/v1'
+import { isTruthyInGo, toGoString } from '../../../text/go/print.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
-import { isObject, type JsonObject, type Json, type JsonArray } from '../../../text/json.ts'
+import type { Json, JsonArray } from '../../../text/json.ts'
 import { type TemplateContext, HelmError } from '../context.ts'
 import { logsToFile } from './checks.ts'
 import {
@@ -17,270 +11,164 @@ import {
   parseYamlBlock,
   emulateToYaml,
   emulateToYamlItems,
-  emulateLegacyPluginMergeBug,
-  emulateToYamlIfSet,
   emulateUnquotedIfSet,
-  emulateQuotedListIfSet,
   emulateUnquotedValue,
 } from './helm-idioms.ts'
+import { needsPluginVolume } from './plugins.ts'
 
-// The plugins, volumes and mounts of the control-plane pod, ported from the chart's templates to TypeScript.
-// Names in parentheses, such as `vcluster.persistence`, are the chart's own template helpers. `context.parts`
-// holds the pieces that differ between chart versions.
+// The volumes, mounts and volume claims of vCluster's control plane, ported from the Helm chart; names in
+// parentheses are the chart's own Helm helpers. The `emulate…` functions return the value that YAML would
+// read from the text that the chart prints.
 //
-// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
-// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
-// value is empty.
+// Whatever can differ between chart versions is called through `context.versionSpecific`. The exports of the
+// same name in this file are the variants of the newest chart.
 
-interface PluginEntry {
-  readonly key: string
-  readonly plugin: JsonObject
+const persistencePath = 'controlPlane.statefulSet.persistence'
+const logVolumeName = 'vcluster-logs'
+
+export function buildControlPlaneVolumes(context: TemplateContext): Volume[] {
+  const pluginVolumes = needsPluginVolume(context) ? [{ name: 'plugins', emptyDir: {} }] : []
+  return [
+    ...pluginVolumes,
+    { name: 'helm-cache', emptyDir: {} },
+    ...buildBinariesVolumes(context),
+    ...context.versionSpecific.buildBaseVolumes(context),
+    ...buildDataVolumes(context),
+    ...context.versionSpecific.buildAddedVolumes(context),
+  ]
 }
 
-/** Builds the fields shared by all containers of a plugin: image, name, pull policy. */
-function buildPluginContainer(context: TemplateContext, { key, plugin }: PluginEntry): Container {
-  const registry = context.getValue('controlPlane.advanced.defaultImageRegistry')
-  const name = plugin['name']
-  return {
-    image: emulateUnquotedValue(
-      isTruthyInGo(registry)
-        ? `${toGoStringOrEmpty(registry)}/${toGoStringOrEmpty(plugin['image'])}`
-        : plugin['image'],
-    ),
-    name: isTruthyInGo(name) ? toGoStringOrEmpty(name) : key,
-    ...emulateUnquotedIfSet('imagePullPolicy', plugin['imagePullPolicy']),
-  }
+export function buildControlPlaneMounts(context: TemplateContext): VolumeMount[] {
+  const pluginMounts = needsPluginVolume(context) ? [{ mountPath: '/plugins', name: 'plugins' }] : []
+  return [
+    ...pluginMounts,
+    ...context.versionSpecific.buildBaseVolumeMounts(context),
+    ...emulateToYamlItems<VolumeMount>(context.getValue(`${persistencePath}.addVolumeMounts`)),
+  ]
 }
 
-/** Lists the entries of the legacy `plugin` map or of `plugins`, sorted as Go's `range` does. */
-function listPluginEntries(context: TemplateContext, section: 'plugin' | 'plugins'): PluginEntry[] {
-  const plugins = context.values[section]
-  if (!isObject(plugins)) return []
-  return sortGoKeys(plugins).flatMap((key) => {
-    const plugin = plugins[key]
-    return isObject(plugin) ? [{ key, plugin }] : []
-  })
+/** Builds the volumes that the chart itself defines for the control plane and its Kubernetes distribution. */
+export function buildBaseVolumes(context: TemplateContext): Volume[] {
+  const logVolumes = logsToFile(context) ? [{ name: logVolumeName, emptyDir: { sizeLimit: '1Gi' } }] : []
+  const distro = context.versionSpecific.chooseDistro(context)
+  const distroVolumes = distro.emptyDirMounts.map(({ name }) => ({ name, emptyDir: {} }))
+  return [
+    { name: 'tmp', emptyDir: {} },
+    ...logVolumes,
+    { name: 'certs', emptyDir: {} },
+    ...distroVolumes,
+    { name: 'vcluster-config', secret: { secretName: `vc-config-${context.release.name}` } },
+  ]
 }
 
-/** Plugins by type. */
-const pluginEntries = {
-  /** `plugins` with an image. */
-  current: (context: TemplateContext) =>
-    listPluginEntries(context, 'plugins').filter(({ plugin }) => isTruthyInGo(plugin['image'])),
-  /** Entries of the legacy map that use the format of `plugins`. */
-  legacyV2: (context: TemplateContext) =>
-    listPluginEntries(context, 'plugin').filter(
-      ({ plugin }) => plugin['version'] === 'v2' && isTruthyInGo(plugin['image']),
-    ),
-  /** Entries of the legacy map that run as sidecars. */
-  sidecars: (context: TemplateContext) =>
-    listPluginEntries(context, 'plugin').filter(({ plugin }) => plugin['version'] !== 'v2'),
+/** Builds the mounts that the chart itself defines for the control plane and its Kubernetes distribution. */
+export function buildBaseVolumeMounts(context: TemplateContext): VolumeMount[] {
+  const distro = context.versionSpecific.chooseDistro(context)
+  const mounts = [
+    { name: 'data', mountPath: '/data' },
+    { name: 'binaries', mountPath: '/binaries' },
+    { name: 'certs', mountPath: '/pki' },
+    { name: 'helm-cache', mountPath: '/.cache/helm' },
+    ...distro.emptyDirMounts,
+    { name: 'vcluster-config', mountPath: context.versionSpecific.configFolder },
+    { name: 'tmp', mountPath: '/tmp' },
+  ]
+  if (logsToFile(context)) mounts.push({ name: logVolumeName, mountPath: '/var/log/vcluster' })
+  return mounts
 }
 
-/**
- * Builds the init containers that provide plugins (`vcluster.oldPlugins.initContainers`,
- * `vcluster.plugins.initContainers`).
- */
-export function buildPluginInitContainers(context: TemplateContext): Container[] {
-  const legacyContainers = pluginEntries.legacyV2(context).map((entry) => ({
-    ...buildPluginContainer(context, entry),
-    ...buildPluginCommand(entry),
-    securityContext: emulateToYaml<Container['securityContext'] & object>(entry.plugin['securityContext']),
-    ...buildPluginMounts(entry),
-  }))
-  const currentContainers = pluginEntries.current(context).map((entry) => ({
-    ...buildPluginContainer(context, entry),
-    ...buildPluginCommand(entry),
-    ...emulateToYamlIfSet('securityContext', entry.plugin['securityContext']),
-    ...buildPluginMounts(entry),
-  }))
-  return [...emulateLegacyPluginMergeBug(legacyContainers), ...currentContainers]
+function buildBinariesVolumes(context: TemplateContext): readonly Volume[] {
+  const path = `${persistencePath}.binariesVolume`
+  const volumes = context.getValue(path)
+  if (isTruthyInGo(volumes)) return emulateToYamlItems(volumes)
+  // The chart prints this list even if it is empty, which breaks the YAML of the surrounding list.
+  throw new HelmError(
+    'manifest',
+    'the list of volumes is incomplete: there is no volume for binaries',
+    path.split('.'),
+  )
 }
 
-function buildPluginCommand({ key, plugin }: PluginEntry): Pick<Container, 'command' | 'args'> {
-  if (isTruthyInGo(plugin['command']) || isTruthyInGo(plugin['args']))
-    return {
-      ...emulateQuotedListIfSet('command', plugin['command']),
-      ...emulateQuotedListIfSet('args', plugin['args']),
-    }
-  return { command: ['sh'], args: ['-c', printAndParseInQuotes(`cp -r /plugin /plugins/${key}`)] }
-}
-
-const buildPluginMounts = ({ plugin }: PluginEntry): Pick<Container, 'volumeMounts' | 'resources'> => ({
-  volumeMounts: [{ mountPath: '/plugins', name: 'plugins' }],
-  // The plugin's own mounts, if it has any, replace the default above.
-  ...emulateToYamlIfSet('volumeMounts', plugin['volumeMounts']),
-  ...emulateToYamlIfSet('resources', plugin['resources']),
-})
-
-/**
- * Legacy plugins run next to the control plane, each on its own port (`vcluster.legacyPlugins.containers`).
- */
-export const buildPluginSidecars = (context: TemplateContext): Container[] =>
-  pluginEntries.sidecars(context).map((entry, index) => {
-    const { key, plugin } = entry
-    return {
-      ...buildPluginContainer(context, entry),
-      ...emulateUnquotedIfSet('workingDir', plugin['workingDir']),
-      ...emulateQuotedListIfSet('command', plugin['command']),
-      ...emulateQuotedListIfSet('args', plugin['args']),
-      env: [
-        { name: 'VCLUSTER_PLUGIN_ADDRESS', value: `localhost:${14000 + index}` },
-        { name: 'VCLUSTER_PLUGIN_NAME', value: printAndParseInQuotes(key) },
-        ...emulateToYamlItems<never>(plugin['env']),
-      ],
-      envFrom: emulateToYaml(plugin['envFrom']),
-      securityContext: emulateToYaml(plugin['securityContext']),
-      lifecycle: emulateToYaml(plugin['lifecycle']),
-      livenessProbe: emulateToYaml(plugin['livenessProbe']),
-      readinessProbe: emulateToYaml(plugin['readinessProbe']),
-      startupProbe: emulateToYaml(plugin['startupProbe']),
-      volumeDevices: emulateToYaml(plugin['volumeDevices']),
-      volumeMounts: emulateToYaml(plugin['volumeMounts']),
-      ...emulateToYamlIfSet('resources', plugin['resources']),
-    }
-  })
-
-const needsPluginVolume = (context: TemplateContext): boolean =>
-  pluginEntries.legacyV2(context).length > 0 || pluginEntries.current(context).length > 0
-
-/**
- * The volume to which init containers copy plugins (`vcluster.plugins.volumes`,
- * `vcluster.plugins.volumeMounts`).
- */
-const pluginVolume = {
-  volumes: (context: TemplateContext): Volume[] =>
-    needsPluginVolume(context) ? [{ name: 'plugins', emptyDir: {} }] : [],
-  mounts: (context: TemplateContext): VolumeMount[] =>
-    needsPluginVolume(context) ? [{ mountPath: '/plugins', name: 'plugins' }] : [],
+function buildDataVolumes(context: TemplateContext): readonly Volume[] {
+  const userVolumes = context.getValue(`${persistencePath}.dataVolume`)
+  if (isTruthyInGo(userVolumes)) return emulateToYamlItems(userVolumes)
+  // With a volume claim, the StatefulSet provides the data volume.
+  if (context.versionSpecific.isVolumeClaimEnabled(context)) return []
+  return [{ name: 'data', emptyDir: {} }]
 }
 
 /**
- * Renders `persistence.addVolumes`. The chart writes it as YAML and then runs it as a template, which may
- * change types and the number of items.
+ * Builds the volumes that the user has added. The chart writes them as YAML and passes that through Helm's
+ * `tpl`, which may change types and the number of items.
  */
 export function renderAddedVolumes(context: TemplateContext): readonly Volume[] {
-  const list = context.getValue('controlPlane.statefulSet.persistence.addVolumes')
-  if (!isTruthyInGo(list)) return []
-  const text = toYaml(list)
-  return emulateToYamlItems(text.includes('{{') ? parseAppendedItems(tpl(text, context)) : list)
+  const userVolumes = context.getValue(`${persistencePath}.addVolumes`)
+  if (!isTruthyInGo(userVolumes)) return []
+  const volumesYaml = toYaml(userVolumes)
+  const hasTemplateSyntax = volumesYaml.includes('{{')
+  if (!hasTemplateSyntax) return emulateToYamlItems(userVolumes)
+  return emulateToYamlItems(parseAppendedItems(tpl(volumesYaml, context)))
 }
 
 /**
- * Parses YAML that the chart inserts into a list after an existing item, and returns the items that it adds.
+ * Parses YAML that the chart appends to a list that already has an item. A dummy item stands in for that one,
+ * and is dropped again.
  */
-function parseAppendedItems(text: string): Json {
-  const items = parseYamlBlock(`- first\n${text}`)
+function parseAppendedItems(itemsYaml: string): Json {
+  const items = parseYamlBlock(`- first\n${itemsYaml}`)
   return Array.isArray(items) ? (items as JsonArray).slice(1) : []
 }
-
-/**
- * Builds the data volume claim of the control plane or etcd from the `volumeClaim` section at a values path.
- */
-export function buildDataClaim(context: TemplateContext, path: string): PersistentVolumeClaim {
-  return {
-    metadata: { name: 'data' },
-    spec: {
-      accessModes: renderAccessModes(context.getValue(`${path}.accessModes`)),
-      ...emulateUnquotedIfSet('storageClassName', context.getValue(`${path}.storageClass`)),
-      resources: { requests: { storage: emulateUnquotedValue(context.getValue(`${path}.size`)) } },
-    },
-  }
-}
-
-/**
- * Checks whether the virtual cluster uses SQLite: because it is enabled, or because no other store is
- * (`vcluster.database.embedded.enabled`).
- * @throws TemplateError if several stores are enabled
- */
-export function usesEmbeddedDatabase(context: TemplateContext): boolean {
-  const enabledStores = context.versionSpecific.backingStores.filter((store) =>
-    isTruthyInGo(context.getValue(`controlPlane.backingStore.${store}.enabled`)),
-  )
-  if (enabledStores.length > 1)
-    throw new HelmError('fail', `only one backing store can be enabled, not ${enabledStores.join(' and ')}`, [
-      'controlPlane',
-      'backingStore',
-    ])
-  return enabledStores.length === 0 || enabledStores[0] === 'database.embedded'
-}
-
-const logVolume = 'vcluster-logs'
-
-/** Builds the control plane's own volume mounts. */
-export const buildBaseVolumeMounts = (context: TemplateContext): VolumeMount[] => [
-  { name: 'data', mountPath: '/data' },
-  { name: 'binaries', mountPath: '/binaries' },
-  { name: 'certs', mountPath: '/pki' },
-  { name: 'helm-cache', mountPath: '/.cache/helm' },
-  ...context.versionSpecific.chooseDistro(context).emptyDirMounts,
-  { name: 'vcluster-config', mountPath: context.versionSpecific.configFolder },
-  { name: 'tmp', mountPath: '/tmp' },
-  ...(logsToFile(context) ? [{ name: logVolume, mountPath: '/var/log/vcluster' }] : []),
-]
-
-/** Builds the volumes that the control plane always needs, and those of its distribution. */
-export const buildBaseVolumes = (context: TemplateContext): Volume[] => [
-  { name: 'tmp', emptyDir: {} },
-  ...(logsToFile(context) ? [{ name: logVolume, emptyDir: { sizeLimit: '1Gi' } }] : []),
-  { name: 'certs', emptyDir: {} },
-  ...context.versionSpecific.chooseDistro(context).emptyDirMounts.map(({ name }) => ({ name, emptyDir: {} })),
-  { name: 'vcluster-config', secret: { secretName: `vc-config-${context.release.name}` } },
-]
-
-const persistenceSection = 'controlPlane.statefulSet.persistence'
 
 /** Builds the control plane's volume claims (`vcluster.persistence`). */
 export function buildVolumeClaimTemplates(
   context: TemplateContext,
 ): Pick<StatefulSetSpec, 'volumeClaimTemplates'> {
-  const templates = context.getValue(`${persistenceSection}.volumeClaimTemplates`)
-  if (isTruthyInGo(templates)) return { volumeClaimTemplates: emulateToYaml(templates) }
+  const userClaimTemplates = context.getValue(`${persistencePath}.volumeClaimTemplates`)
+  if (isTruthyInGo(userClaimTemplates)) return { volumeClaimTemplates: emulateToYaml(userClaimTemplates) }
   if (!context.versionSpecific.isVolumeClaimEnabled(context)) return {}
-  return { volumeClaimTemplates: [buildDataClaim(context, `${persistenceSection}.volumeClaim`)] }
+  return { volumeClaimTemplates: [buildDataClaim(context, `${persistencePath}.volumeClaim`)] }
 }
 
-/** Checks whether the control plane has its own volume claim (`vcluster.persistence.volumeClaim.enabled`). */
+/**
+ * Builds the claim for the data of the control plane or of etcd, from the settings at a path in the values.
+ */
+export function buildDataClaim(context: TemplateContext, volumeClaimPath: string): PersistentVolumeClaim {
+  return {
+    metadata: { name: 'data' },
+    spec: {
+      accessModes: renderAccessModes(context.getValue(`${volumeClaimPath}.accessModes`)),
+      ...emulateUnquotedIfSet('storageClassName', context.getValue(`${volumeClaimPath}.storageClass`)),
+      resources: { requests: { storage: emulateUnquotedValue(context.getValue(`${volumeClaimPath}.size`)) } },
+    },
+  }
+}
+
+/**
+ * Checks whether the control plane has its own volume claim. With `auto`, it has one if the backing store is
+ * inside its pods (`vcluster.persistence.volumeClaim.enabled`).
+ */
 export function isVolumeClaimEnabled(context: TemplateContext): boolean {
-  if (isTruthyInGo(context.getValue('controlPlane.statefulSet.persistence.volumeClaimTemplates'))) return true
-  const enabled = toGoString(context.getValue('controlPlane.statefulSet.persistence.volumeClaim.enabled'))
-  if (enabled !== 'auto') return enabled === 'true'
+  if (isTruthyInGo(context.getValue(`${persistencePath}.volumeClaimTemplates`))) return true
+  const switchValue = toGoString(context.getValue(`${persistencePath}.volumeClaim.enabled`))
+  if (switchValue !== 'auto') return switchValue === 'true'
   return (
     usesEmbeddedDatabase(context) ||
     isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
   )
 }
 
-export const buildControlPlaneMounts = (context: TemplateContext): VolumeMount[] => [
-  ...pluginVolume.mounts(context),
-  ...context.versionSpecific.buildBaseVolumeMounts(context),
-  ...emulateToYamlItems<VolumeMount>(
-    context.getValue('controlPlane.statefulSet.persistence.addVolumeMounts'),
-  ),
-]
-
-export const buildControlPlaneVolumes = (context: TemplateContext): Volume[] => [
-  ...pluginVolume.volumes(context),
-  { name: 'helm-cache', emptyDir: {} },
-  ...buildBinariesVolumes(context.getValue(`${persistenceSection}.binariesVolume`)),
-  ...context.versionSpecific.buildBaseVolumes(context),
-  ...buildDataVolumes(context),
-  ...context.versionSpecific.buildAddedVolumes(context),
-]
-
-/** The chart prints this list even if it is empty, which breaks the YAML of the surrounding list. */
-function buildBinariesVolumes(list: Json | undefined): readonly Volume[] {
-  if (isTruthyInGo(list)) return emulateToYamlItems(list)
-  throw new HelmError('manifest', 'the list of volumes is incomplete: there is no volume for binaries', [
-    'controlPlane',
-    'statefulSet',
-    'persistence',
-    'binariesVolume',
-  ])
-}
-
-function buildDataVolumes(context: TemplateContext): readonly Volume[] {
-  const list = context.getValue(`${persistenceSection}.dataVolume`)
-  if (isTruthyInGo(list)) return emulateToYamlItems(list)
-  return context.versionSpecific.isVolumeClaimEnabled(context) ? [] : [{ name: 'data', emptyDir: {} }]
+/**
+ * Checks whether the backing store is SQLite: because it is enabled, or because no other store is
+ * (`vcluster.database.embedded.enabled`).
+ * @throws HelmError if several stores are enabled
+ */
+export function usesEmbeddedDatabase(context: TemplateContext): boolean {
+  const enabledStores = context.versionSpecific.backingStores.filter((store) =>
+    isTruthyInGo(context.getValue(`controlPlane.backingStore.${store}.enabled`)),
+  )
+  if (enabledStores.length > 1) {
+    const message = `only one backing store can be enabled, not ${enabledStores.join(' and ')}`
+    throw new HelmError('fail', message, ['controlPlane', 'backingStore'])
+  }
+  return enabledStores.length === 0 || enabledStores[0] === 'database.embedded'
 }

@@ -47,14 +47,14 @@ function traceRejections(context: RuleContext): readonly RejectionWithCause[] {
   if (rejections.length === 0) return []
 
   const allSettings = listNestedSettings(overrides)
-  const userSettings = { overrides, nodes: allSettings }
   const runTrial = createTrialRunner(context, computeTrialLimit(allSettings.length))
   const rejectionsById = groupItems(rejections, identifyFault)
+  const searchInput = { overrides, allSettings, releaseName: release.name, rejectionsById, runTrial }
   const causes: RejectionWithCause[] = []
   for (const rejection of rejections) {
     if (causes.length >= maxCauseCount) break
     if (isExplainedByKnownCause(rejection, causes, runTrial)) continue
-    const settingPath = findCausingSetting(rejection, rejectionsById, userSettings, release.name, runTrial)
+    const settingPath = findCausingSetting(rejection, searchInput)
     causes.push({ rejection, settingPath })
   }
   return causes

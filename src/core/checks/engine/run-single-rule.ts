@@ -1,0 +1,133 @@
+import { t, translate } from '../../../i18n/index.ts'
+import { paths } from '../../cluster/topology/paths.ts'
+import type { Severity } from '../../cluster/topology/severity.ts'
+import { parseMinorNumber } from '../../text/formats/minor.ts'
+import { memoizePerObject } from '../../text/once-for.ts'
+import { groupItems } from '../../text/values/group-by.ts'
+import { isPathPrefix } from '../../text/values/tree.ts'
+import { maxFixesPerRule } from './fixes.ts'
+import type { Finding, RawFinding, Rule, RuleContext } from './rule.ts'
+
+// Runs one rule, and turns each raw finding that it returns into a complete finding, with the rule's ID,
+// texts and severity. The severity can depend on the purpose of the virtual cluster (development, staging or
+// production), which is stored as `cluster.intent`.
+
+type SeverityFields = Pick<Finding, 'severity' | 'dependsOnPurpose'>
+type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'skipIfAmbiguous' | 'teamName'>
+
+/** Returns the oldest and newest chart minor that a rule applies to, such as 24 for chart 0.24. */
+const getChartMinorRange = memoizePerObject(({ versions }: Rule) => ({
+  oldestMinor: parseMinorNumber(versions?.from) ?? 0,
+  newestMinor: parseMinorNumber(versions?.to) ?? Infinity,
+}))
+
+/** Returns the findings of a rule, or none if it does not apply to the chart version. */
+export function runSingleRule(rule: Rule, context: RuleContext): readonly Finding[] {
+  const { oldestMinor, newestMinor } = getChartMinorRange(rule)
+  if (context.chartMinor < oldestMinor || context.chartMinor > newestMinor) return []
+  const rawFindings = rule.check(context)
+  if (rawFindings.length === 0) return []
+
+  const ruleFields = copyRuleFields(rule)
+  const chooseSeverity = createSeverityChooser(rule, context)
+  return prefixComponentNames(rawFindings).map((rawFinding, index) => {
+    const mayOfferFixes = index < maxFixesPerRule
+    const ownFields = mayOfferFixes ? rawFinding : omitFixes(rawFinding)
+    const title = rawFinding.title ?? ruleFields.title
+    return { ...ownFields, ...ruleFields, title, ...chooseSeverity(rawFinding) }
+  })
+}
+
+export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'alternatives'> {
+  const { fix: _fix, alternatives: _alternatives, ...otherFields } = finding
+  return otherFields
+}
+
+/** Copies the fields that all findings of a rule share, and translates its texts. */
+function copyRuleFields({ id, title, why, docs, skipIfAmbiguous, teamName }: Rule): RuleFields {
+  let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
+  if (skipIfAmbiguous) fields = { ...fields, skipIfAmbiguous }
+  if (teamName !== undefined) fields = { ...fields, teamName }
+  return fields
+}
+
+/**
+ * Creates the function that chooses the severity of each finding. A rule may warn only because the cluster is
+ * not for development, which matters in two cases:
+ * - If we merely assumed the purpose, the finding gets the severity that it has for development. A file must
+ *   not fail because of something that the user never stated.
+ * - If the user can change the purpose in the web page, the finding is flagged with `dependsOnPurpose`.
+ */
+function createSeverityChooser(rule: Rule, context: RuleContext): (finding: RawFinding) => SeverityFields {
+  const ruleSeverity = resolveSeverity(rule, context)
+  const isPurposeAssumed = context.assumedInputs?.includes('purpose') === true
+  const mayDependOnPurpose =
+    ruleSeverity === 'warning' && (isPurposeAssumed || canSwitchToDevelopment(rule, context))
+  if (!mayDependOnPurpose) return (finding) => ({ severity: finding.severity ?? ruleSeverity })
+
+  const getDevelopmentSeverity = runRuleForDevelopment(rule, context)
+  if (isPurposeAssumed) return (finding) => ({ severity: getDevelopmentSeverity(finding) })
+
+  return (finding) => {
+    const severity = finding.severity ?? ruleSeverity
+    const dependsOnPurpose = severity === 'warning' && getDevelopmentSeverity(finding) === 'info'
+    return dependsOnPurpose ? { severity, dependsOnPurpose: true } : { severity }
+  }
+}
+
+/**
+ * Checks whether choosing development is offered as a way out of a rule's warnings. That is never so for a
+ * team's own rules.
+ */
+function canSwitchToDevelopment(rule: Rule, context: RuleContext): boolean {
+  const purpose = context.cluster.intent
+  const isTeamRule = rule.teamName !== undefined
+  return context.isInWebPage === true && purpose !== 'development' && !isTeamRule
+}
+
+/**
+ * Runs a rule as if the purpose were development, and returns a function that looks up the severity that a
+ * finding has then. It is `info` if the rule does not report the finding's paths at all.
+ */
+function runRuleForDevelopment(rule: Rule, context: RuleContext): (finding: RawFinding) => Severity {
+  const developmentContext: RuleContext = {
+    ...context,
+    cluster: { ...context.cluster, intent: 'development' },
+  }
+  const ruleSeverity = resolveSeverity(rule, developmentContext)
+  const severitiesByPaths = new Map<string, Severity>()
+  for (const finding of rule.check(developmentContext)) {
+    severitiesByPaths.set(JSON.stringify(finding.paths), finding.severity ?? ruleSeverity)
+  }
+  return (finding) => severitiesByPaths.get(JSON.stringify(finding.paths)) ?? 'info'
+}
+
+function resolveSeverity({ severity }: Rule, context: RuleContext): Severity {
+  return typeof severity === 'function' ? severity(context) : severity
+}
+
+/**
+ * If several components have the same message, puts the component's name in front of it, as in
+ * `etcd: No memory limit.`
+ */
+function prefixComponentNames(findings: readonly RawFinding[]): readonly RawFinding[] {
+  if (findings.length < 2) return findings
+  const ambiguousMessages = new Set<string>()
+  for (const [message, findingsWithMessage] of groupItems(findings, (finding) => finding.message)) {
+    const componentNames = new Set(findingsWithMessage.map(findComponentName))
+    if (componentNames.size > 1) ambiguousMessages.add(message)
+  }
+  return findings.map((finding) => {
+    if (!ambiguousMessages.has(finding.message)) return finding
+    const componentName = findComponentName(finding)
+    return componentName === null ? finding : { ...finding, message: `${componentName}: ${finding.message}` }
+  })
+}
+
+function findComponentName(finding: RawFinding): string | null {
+  const [mainPath = []] = finding.paths
+  if (isPathPrefix(paths.etcdStatefulSet, mainPath)) return 'etcd'
+  if (isPathPrefix(paths.coredns, mainPath)) return 'CoreDNS'
+  if (isPathPrefix(paths.controlPlaneStatefulSet, mainPath)) return t`Control plane`
+  return null
+}
