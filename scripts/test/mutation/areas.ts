@@ -18,6 +18,7 @@ export const stepRules = `distro/kubernetes-version distro/kubernetes-tag backin
   high-availability/no-replicas high-availability/coredns-replicas high-availability/budget
   high-availability/budget-values scheduling/antiaffinity scheduling/affinity
   scheduling/affinity-shape scheduling/spread scheduling/spread-shape scheduling/spread-volumes
+  scheduling/affinity-selector scheduling/pod-management scheduling/priority-classes scheduling/tolerations
   scheduling/scheduling scheduling/keep-apart scheduling/worst-placement persistence/persistence
   persistence/claims persistence/data-volume persistence/retention persistence/storage-class`
 

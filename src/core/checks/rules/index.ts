@@ -1,6 +1,7 @@
 import { admissionRules } from './host-cluster/admission.ts'
 import { affinityShapeRule } from './scheduling/affinity-shape.ts'
 import { affinityRules } from './scheduling/affinity.ts'
+import { affinitySelectorRule } from './scheduling/affinity-selector.ts'
 import { controlPlaneAntiAffinityRule, etcdAffinityRules } from './scheduling/antiaffinity.ts'
 import { automaticPoolRules } from './scheduling/automatic-pools.ts'
 import { budgetValueRules } from './high-availability/budget-values.ts'
@@ -37,7 +38,8 @@ import { externalDatabaseRules } from './backing-store/external-database.ts'
 import { externalEtcdRules } from './backing-store/external-etcd.ts'
 import { leaderElectionRules } from './high-availability/ha-lease.ts'
 import { haReplicaRules, haRequirementRules, sqliteReplicasRule } from './high-availability/ha.ts'
-import { hintRules } from './values/hints.ts'
+import { hintRules, ingressPassthroughRule, openshiftUserIdRule } from './values/hints.ts'
+import { deprecatedSettingRule, k3sDatastoreRule } from './values/deprecated-settings.ts'
 import { fleetRules } from './release/fleet.ts'
 import { hostManifestsRule } from './manifests/host-manifests.ts'
 import { hostClassRules } from './host-cluster/host-classes.ts'
@@ -66,13 +68,9 @@ import { unreachableRules } from './isolation/unreachable.ts'
 import { permissionRules } from './isolation/permissions.ts'
 import { persistenceRules } from './persistence/persistence.ts'
 import { platformHintRules } from './host-cluster/platform-hints.ts'
-import {
-  autoNodesRule,
-  kubeOvnSetupRule,
-  privateNodeCidrRule,
-  privateNodeLimitRules,
-  privateNodeRules,
-} from './workloads/private-nodes.ts'
+import { kubeOvnSetupRule, privateNodeCidrRule } from './workloads/private-node-networks.ts'
+import { autoNodesRule } from './workloads/private-node-pools.ts'
+import { privateNodeLimitRules, privateNodeRules } from './workloads/private-nodes.ts'
 import { noProxyIncompleteRule } from './pods/proxy.ts'
 import { fipsRules } from './distro/fips.ts'
 import { variableRules } from './pods/variables.ts'
@@ -88,7 +86,10 @@ import type { Rule } from '../engine/rule.ts'
 import { runningClusterRules } from './release/running-cluster.ts'
 import { patchTooOldRule, versionSupportRules } from './distro/support.ts'
 import { nodePoolRules } from './scheduling/node-pools.ts'
-import { podManagementRules, schedulingRules } from './scheduling/scheduling.ts'
+import { schedulingRules } from './scheduling/scheduling.ts'
+import { podManagementRules } from './scheduling/pod-management.ts'
+import { workloadPriorityClassRules } from './scheduling/priority-classes.ts'
+import { workloadTolerationRules } from './scheduling/tolerations.ts'
 import { securityContextRules } from './pods/security-context.ts'
 import { serviceRules } from './access/service.ts'
 import { sharedHostRules } from './isolation/shared-host.ts'
@@ -100,13 +101,17 @@ import { spreadConstraintRules } from './scheduling/spread.ts'
 import { startupRejectionRules } from './values/startup-rejected.ts'
 import { storageClassRules } from './persistence/storage-class.ts'
 import { distroRules, storeChoiceRules } from './backing-store/store-choice.ts'
-import { syncGatewaysRule, syncMappingRules } from './workloads/sync-mappings.ts'
+import { syncMappingRules } from './workloads/sync-mappings.ts'
 import { syncOptionRules } from './workloads/sync-options.ts'
+import { enforcedTolerationRules } from './workloads/enforced-tolerations.ts'
+import { gatewayApiSyncRules } from './workloads/gateway-api-sync.ts'
+import { customResourceKeyRule } from './workloads/custom-resource-keys.ts'
 import { optionsWithoutSwitchRule, otherDistroOptionsRule } from './values/unused-options.ts'
 import { syncSideEffectRules } from './workloads/sync-side-effects.ts'
 import { syncCustomResourcesRule, syncDirectionRules } from './workloads/sync.ts'
 import { filledLaterRule, secretPlaceholderRule, valueToFillInRule } from './values/unfilled-values.ts'
-import { schemaRules, valueKeyRemovedRule } from './values/values-file.ts'
+import { schemaRules } from './values/values-file.ts'
+import { valueKeyRemovedRule } from './values/removed-settings.ts'
 import { newerSettingRules } from './distro/later-settings.ts'
 import { volumeMountRules } from './persistence/volume-mounts.ts'
 import { hostlessRules } from './host-cluster/without-host.ts'
@@ -125,6 +130,7 @@ export const rules: readonly Rule[] = [
   ...accessModeRules,
   ...admissionRules,
   affinityShapeRule,
+  affinitySelectorRule,
   ...affinityRules,
   ...airGapRules,
   ...automaticPoolRules,
@@ -170,6 +176,10 @@ export const rules: readonly Rule[] = [
   sqliteReplicasRule,
   filledLaterRule,
   ...hintRules,
+  deprecatedSettingRule,
+  ingressPassthroughRule,
+  openshiftUserIdRule,
+  k3sDatastoreRule,
   ...hostClassRules,
   hostManifestsRule,
   ...hostNamespaceRules,
@@ -226,6 +236,8 @@ export const rules: readonly Rule[] = [
   ...resourceRules,
   ...retentionRules,
   ...schedulingRules,
+  ...workloadPriorityClassRules,
+  ...workloadTolerationRules,
   ...nodePoolRules,
   ...schemaRules,
   secretPlaceholderRule,
@@ -245,9 +257,11 @@ export const rules: readonly Rule[] = [
   ...storeChoiceRules,
   syncCustomResourcesRule,
   ...syncDirectionRules,
-  syncGatewaysRule,
   ...syncMappingRules,
+  ...enforcedTolerationRules,
   ...syncOptionRules,
+  ...gatewayApiSyncRules,
+  customResourceKeyRule,
   ...tenantQuotaRules,
   ...newerSettingRules,
   valueKeyRemovedRule,

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json, Path } from '../../text/json.ts'
-import { splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseLabelKey } from '../../text/formats/names.ts'
 import { isGoUrl } from './go-url.ts'
 import { isLabelValue, isValidNamespaceName } from './grammars.ts'
@@ -19,69 +19,111 @@ import {
   invalidNamespaceMessage,
 } from './wording.ts'
 
-// Repeats the checks of access settings that the vCluster control plane runs at startup. Each rejection is a
-// value that would make it exit. `minor` is the chart's minor version: 36 for 0.36.
+// Repeats three checks that the vCluster control plane runs at startup: of the requests that it denies, of
+// the exported kubeconfig, and of the selectors for classes of the host cluster. Each rejection is a value
+// that would make it exit.
 
-const verbs = ['create', 'get', 'update', 'patch', 'delete']
-const scopes = ['Cluster', 'Namespaced', '*']
+const denyEntryPattern = 'experimental.denyProxyRequests.[]'
+const validOperations = ['create', 'get', 'update', 'patch', 'delete']
+const validScopes = ['Cluster', 'Namespaced', '*']
+const validOperators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
+const httpSchemePattern = /^https?:\/\//
+
+// Each check exists from a certain minor version of the chart: 24 means 0.24.
+const firstMinorWithAdditionalSecrets = 24
+const firstMinorWithServerCheck = 29
+const firstSelectorMinorsByClassKind = {
+  runtimeClasses: 26,
+  ingressClasses: 26,
+  gatewayClasses: 35,
+  priorityClasses: 26,
+  storageClasses: 26,
+}
 
 /** Checks the rules that deny requests to the virtual cluster. */
 export function* checkDeniedProxyRequests({ values }: StartupInput): Generator<StartupRejection> {
-  const root = 'experimental.denyProxyRequests.[]'
-  for (const [path, namespace] of findSettingEntries(values, `${root}.namespaces.[]`))
-    if (!isValidNamespaceName(convertScalarToText(namespace)))
-      yield { path, message: invalidNamespaceMessage(convertScalarToText(namespace)) }
-  for (const [rulePath, rule] of findSettingEntries(values, `${root}.rules.[]`)) {
-    for (const key of ['operations', 'apiGroups', 'apiVersions']) {
-      const items = read.list(rule, [key]).map(convertScalarToText)
-      const path = [...rulePath, key]
-      if (items.includes('*') && items.length > 1)
-        yield { path, message: t`A wildcard must be the only entry: remove the others.` }
-      const unknownVerb =
-        key === 'operations' ? items.find((item) => item !== '*' && !verbs.includes(item)) : undefined
-      if (unknownVerb !== undefined) yield { path, message: notAllowedValueMessage(unknownVerb, verbs) }
-    }
-    for (const [path, scope] of findSettingEntries(rule, 'scope', rulePath))
-      if (!scopes.includes(convertScalarToText(scope)))
-        yield { path, message: notAllowedValueMessage(convertScalarToText(scope), scopes) }
+  for (const [path, value] of findSettingEntries(values, `${denyEntryPattern}.namespaces.[]`)) {
+    const namespace = convertScalarToText(value)
+    if (!isValidNamespaceName(namespace)) yield { path, message: invalidNamespaceMessage(namespace) }
+  }
+  for (const [rulePath, rule] of findSettingEntries(values, `${denyEntryPattern}.rules.[]`)) {
+    yield* checkDenyRule(rule, rulePath)
   }
 }
 
-const hasNameOrNamespace = (secret: Json): boolean =>
-  readScalarAtDottedPath(secret, 'name') !== '' || readScalarAtDottedPath(secret, 'namespace') !== ''
-
-/** Checks the Secrets to which the kubeconfig of the virtual cluster is exported. */
-export function* checkExportedKubeConfig({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  if (chartMinor < 24) return
-  const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
-  const secrets = read.list(values, additionalSecretsPath)
-  if (
-    secrets.length > 0 &&
-    hasNameOrNamespace(read.object(values, splitDottedPath('exportKubeConfig.secret')))
+function* checkDenyRule(rule: Json, rulePath: Path): Generator<StartupRejection> {
+  yield* checkWildcardIsAlone(rule, rulePath, 'operations')
+  const operations = read.list(rule, ['operations']).map(convertScalarToText)
+  const unknownOperation = operations.find(
+    (operation) => operation !== '*' && !validOperations.includes(operation),
   )
+  if (unknownOperation !== undefined) {
     yield {
-      path: additionalSecretsPath,
-      message: t`exportKubeConfig.secret and additionalSecrets exclude each other: move it to this list.`,
+      path: [...rulePath, 'operations'],
+      message: notAllowedValueMessage(unknownOperation, validOperations),
     }
-  for (const [index, secret] of secrets.entries())
-    if (!hasNameOrNamespace(secret))
-      yield { path: [...additionalSecretsPath, String(index)], message: missingSettingMessage('name') }
+  }
+  yield* checkWildcardIsAlone(rule, rulePath, 'apiGroups')
+  yield* checkWildcardIsAlone(rule, rulePath, 'apiVersions')
+
+  const scopeValue = getAtPath(rule, ['scope']) ?? null
+  if (scopeValue === null) return
+  const scope = convertScalarToText(scopeValue)
+  if (!validScopes.includes(scope))
+    yield { path: [...rulePath, 'scope'], message: notAllowedValueMessage(scope, validScopes) }
+}
+
+function* checkWildcardIsAlone(rule: Json, rulePath: Path, listKey: string): Generator<StartupRejection> {
+  const items = read.list(rule, [listKey]).map(convertScalarToText)
+  if (items.includes('*') && items.length > 1) {
+    yield { path: [...rulePath, listKey], message: t`A wildcard must be the only entry: remove the others.` }
+  }
+}
+
+/** Checks the Secrets to which the kubeconfig of the virtual cluster is exported, and the address in it. */
+export function* checkExportedKubeConfig({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  if (chartMinor < firstMinorWithAdditionalSecrets) return
+  yield* checkAdditionalSecrets(values)
+
+  if (chartMinor < firstMinorWithServerCheck) return
   const server = readScalarAtDottedPath(values, 'exportKubeConfig.server')
-  if (chartMinor >= 29 && server !== '' && !(/^https?:\/\//.test(server) && isGoUrl(server, chartMinor)))
+  if (server === '') return
+  // What counts as a URL depends on the version of Go that this vCluster was built with.
+  const isValidUrl = httpSchemePattern.test(server) && isGoUrl(server, chartMinor)
+  if (!isValidUrl) {
     yield {
       path: splitDottedPath('exportKubeConfig.server'),
       message: invalidFormatMessage(server, 'https://HOST:PORT'),
     }
+  }
 }
 
-const classKinds = ['runtimeClasses', 'ingressClasses', 'gatewayClasses', 'priorityClasses', 'storageClasses']
-const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
+function* checkAdditionalSecrets(values: Json): Generator<StartupRejection> {
+  const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
+  const secrets = read.list(values, additionalSecretsPath)
+  const singleSecret = read.object(values, splitDottedPath('exportKubeConfig.secret'))
+  if (secrets.length > 0 && hasNameOrNamespace(singleSecret)) {
+    yield {
+      path: additionalSecretsPath,
+      message: t`exportKubeConfig.secret and additionalSecrets exclude each other: move it to this list.`,
+    }
+  }
+  for (const [index, secret] of secrets.entries()) {
+    if (hasNameOrNamespace(secret)) continue
+    yield { path: [...additionalSecretsPath, String(index)], message: missingSettingMessage('name') }
+  }
+}
+
+function hasNameOrNamespace(secret: Json): boolean {
+  return readScalarAtDottedPath(secret, 'name') !== '' || readScalarAtDottedPath(secret, 'namespace') !== ''
+}
 
 /** Checks the selectors for classes of the host cluster, even if their sync is off. */
-export const checkClassSelectors = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
-  classKinds
-    .filter((kind) => chartMinor >= (kind === 'gatewayClasses' ? 35 : 26))
-    .flatMap((kind) => [...checkSelector(values, ['sync', 'fromHost', kind, 'selector'])])
+export function checkClassSelectors({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  return Object.entries(firstSelectorMinorsByClassKind)
+    .filter(([, firstMinor]) => chartMinor >= firstMinor)
+    .flatMap(([classKind]) => [...checkSelector(values, ['sync', 'fromHost', classKind, 'selector'])])
+}
 
 function* checkSelector(values: Json, selectorPath: Path): Generator<StartupRejection> {
   const labelsPath = [...selectorPath, 'matchLabels']
@@ -90,24 +132,28 @@ function* checkSelector(values: Json, selectorPath: Path): Generator<StartupReje
     if (!parseLabelKey(key).ok) yield { path, message: describeInvalidLabel(key) }
     else if (!isLabelValue(value)) yield { path, message: describeInvalidLabel(value) }
   }
-  const termsPath = [...selectorPath, 'matchExpressions']
-  for (const [index, term] of read.list(values, termsPath).entries()) {
-    const message = findTermFault(term)
-    if (message !== null) yield { path: [...termsPath, String(index)], message }
+  const expressionsPath = [...selectorPath, 'matchExpressions']
+  for (const [index, expression] of read.list(values, expressionsPath).entries()) {
+    const message = describeInvalidExpression(expression)
+    if (message !== null) yield { path: [...expressionsPath, String(index)], message }
   }
 }
 
-function findTermFault(term: Json): string | null {
-  const [key, operator] = [readScalarAtDottedPath(term, 'key'), readScalarAtDottedPath(term, 'operator')]
-  const values = read.list(term, ['values']).map(convertScalarToText)
-  if (!operators.includes(operator)) return notAllowedValueMessage(operator, operators)
-  if (!parseLabelKey(key).ok) return describeInvalidLabel(key)
-  const needsValues = operator.endsWith('In')
-  if (needsValues && values.length === 0) return missingSettingMessage('values')
-  if (!needsValues && values.length > 0) return t`Remove the values: ${operator} does not use them.`
-  const invalidValue = values.find((value) => !isLabelValue(value))
+/** Says what is wrong with an entry of `matchExpressions`, or returns null if it is valid. */
+function describeInvalidExpression(expression: Json): string | null {
+  const operator = readScalarAtDottedPath(expression, 'operator')
+  if (!validOperators.includes(operator)) return notAllowedValueMessage(operator, validOperators)
+  const labelKey = readScalarAtDottedPath(expression, 'key')
+  if (!parseLabelKey(labelKey).ok) return describeInvalidLabel(labelKey)
+
+  const labelValues = read.list(expression, ['values']).map(convertScalarToText)
+  const needsValues = operator === 'In' || operator === 'NotIn'
+  if (needsValues && labelValues.length === 0) return missingSettingMessage('values')
+  if (!needsValues && labelValues.length > 0) return t`Remove the values: ${operator} does not use them.`
+  const invalidValue = labelValues.find((value) => !isLabelValue(value))
   return invalidValue === undefined ? null : describeInvalidLabel(invalidValue)
 }
 
-const describeInvalidLabel = (text: string): string =>
-  t`"${text}" is not a valid label: use up to 63 letters, digits, hyphens, underscores and dots.`
+function describeInvalidLabel(text: string): string {
+  return t`"${text}" is not a valid label: use up to 63 letters, digits, hyphens, underscores and dots.`
+}

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { parseCustomResourceGroup } from './grammars.ts'
 import { findSyncingIntegration } from './integrations.ts'
@@ -14,40 +14,54 @@ import {
 import { missingSettingMessage, notAllowedValueMessage } from './wording.ts'
 
 // Repeats the checks of synced custom resources that the vCluster control plane runs at startup. Each
-// rejection is a value that would make it exit. `minor` is the chart's minor version: 36 for 0.36.
+// rejection is a value that would make it exit.
 
-const getSyncPath = (side: string): Path => ['sync', side, 'customResources']
+const directions = ['toHost', 'fromHost'] as const
+type Direction = (typeof directions)[number]
+
 const proxyPath: Path = ['experimental', 'proxy', 'customResources']
-
-const listEnabledKeys = (values: JsonObject, mapPath: Path): readonly string[] =>
-  Object.entries(read.object(values, mapPath))
-    .filter(([, item]) => read.isTrue(item, ['enabled']))
-    .map(([key]) => key)
-
-function listAllowedScopes(side: string, minor: number): readonly string[] {
-  if (side === 'toHost') return ['Namespaced']
-  return minor < 23 ? ['Cluster'] : ['Cluster', 'Namespaced']
-}
+const firstMinorWithCustomResources = 21
+const firstMinorWithNamespacedImports = 23
+/** From this chart on, a resource must not also be proxied, or be synced in the other direction. */
+const firstMinorWithOverlapChecks = 31
 
 export function* checkSyncedCustomResources(input: StartupInput): Generator<StartupRejection> {
   const { values, chartMinor } = input
-  if (chartMinor < 21) return
+  if (chartMinor < firstMinorWithCustomResources) return
   yield* findConflicts(input)
-  for (const side of ['toHost', 'fromHost'])
-    for (const [key, item] of Object.entries(read.object(values, getSyncPath(side)))) {
-      const path = [...getSyncPath(side), key]
-      const scope = readScalarAtDottedPath(item, 'scope')
-      const allowedScopes = listAllowedScopes(side, chartMinor)
-      if (scope !== '' && !allowedScopes.includes(scope))
-        yield {
-          path: [...path, 'scope'],
-          message: notAllowedValueMessage(scope, allowedScopes),
-          ...(side === 'toHost' && { pathToRemove: [...path, 'scope'] }),
-        }
-      else if (side === 'fromHost' && chartMinor >= 23)
-        yield* checkMappings(readTextEntries(item, ['mappings', 'byName']), scope, path)
+  for (const direction of directions) {
+    const sectionPath = getSyncPath(direction)
+    for (const [key, settings] of Object.entries(read.object(values, sectionPath))) {
+      const path = [...sectionPath, key]
+      if (direction === 'toHost') yield* checkScopeToHost(settings, path)
+      else yield* checkScopeFromHost(settings, path, chartMinor)
       yield* checkPatchList(values, [...path, 'patches'], chartMinor)
     }
+  }
+}
+
+function getSyncPath(direction: Direction): Path {
+  return ['sync', direction, 'customResources']
+}
+
+/** Only namespaced resources can be synced to the host cluster. */
+function* checkScopeToHost(settings: Json, path: Path): Generator<StartupRejection> {
+  const scope = readScalarAtDottedPath(settings, 'scope')
+  if (scope === '' || scope === 'Namespaced') return
+  const scopePath = [...path, 'scope']
+  yield { path: scopePath, message: notAllowedValueMessage(scope, ['Namespaced']), pathToRemove: scopePath }
+}
+
+/** Checks the scope of a resource from the host cluster, and then the mappings that depend on it. */
+function* checkScopeFromHost(settings: Json, path: Path, chartMinor: number): Generator<StartupRejection> {
+  const scope = readScalarAtDottedPath(settings, 'scope')
+  const supportsNamespaced = chartMinor >= firstMinorWithNamespacedImports
+  const allowedScopes = supportsNamespaced ? ['Cluster', 'Namespaced'] : ['Cluster']
+  if (scope !== '' && !allowedScopes.includes(scope)) {
+    yield { path: [...path, 'scope'], message: notAllowedValueMessage(scope, allowedScopes) }
+  } else if (supportsNamespaced) {
+    yield* checkMappings(readTextEntries(settings, ['mappings', 'byName']), scope, path)
+  }
 }
 
 /** Mappings are required for namespaced resources, and rejected for others. */
@@ -69,22 +83,35 @@ function* checkMappings(
 
 /** Finds resources that an integration, the other direction or the proxy already handles. */
 function* findConflicts({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  const proxiedGroups =
-    chartMinor >= 31 ? listEnabledKeys(values, proxyPath).map(parseCustomResourceGroup) : []
+  const hasOverlapChecks = chartMinor >= firstMinorWithOverlapChecks
+  const proxiedGroups = hasOverlapChecks
+    ? listEnabledKeys(values, proxyPath).map(parseCustomResourceGroup)
+    : []
   const keysFromHost = listEnabledKeys(values, getSyncPath('fromHost'))
-  for (const side of ['toHost', 'fromHost'] as const)
-    for (const key of listEnabledKeys(values, getSyncPath(side))) {
-      const path = [...getSyncPath(side), key]
-      const integration = findSyncingIntegration(values, chartMinor, side, key)
-      if (integration !== null)
+  for (const direction of directions) {
+    for (const key of listEnabledKeys(values, getSyncPath(direction))) {
+      const path = [...getSyncPath(direction), key]
+      const integration = findSyncingIntegration(values, chartMinor, direction, key)
+      if (integration !== null) {
         yield {
           path,
           pathToRemove: path,
           message: t`The integration ${integration} already syncs ${key}: remove it here.`,
         }
-      if (chartMinor >= 31 && side === 'toHost' && keysFromHost.includes(key))
+      }
+      const isSyncedBothWays = direction === 'toHost' && keysFromHost.includes(key)
+      if (hasOverlapChecks && isSyncedBothWays) {
         yield { path, message: t`${key} is synced both to and from the host cluster: remove one of them.` }
-      if (proxiedGroups.includes(parseCustomResourceGroup(key)))
+      }
+      if (proxiedGroups.includes(parseCustomResourceGroup(key))) {
         yield { path, message: t`The API group of ${key} is also in experimental.proxy: remove one of them.` }
+      }
     }
+  }
+}
+
+function listEnabledKeys(values: JsonObject, mapPath: Path): readonly string[] {
+  return Object.entries(read.object(values, mapPath))
+    .filter(([, settings]) => read.isTrue(settings, ['enabled']))
+    .map(([key]) => key)
 }

@@ -16,25 +16,16 @@ import {
 type ValueCheck = (value: Json) => string | null
 
 interface StrictSetting {
-  /** A path pattern: `[]` matches any list item, and `*` any key. */
-  readonly at: string
-  readonly fault: ValueCheck
-  /** The first and last chart minor version, as numbers: 32 for 0.32. */
-  readonly from?: number
-  readonly to?: number
+  /** A dotted path, in which `[]` matches any list item, and `*` any key. */
+  readonly pathPattern: string
+  readonly checkValue: ValueCheck
+  /** The first and last minor version of the chart that decode the setting like this: 32 for 0.32. */
+  readonly firstChartMinor?: number
+  readonly lastChartMinor?: number
 }
 
-const checkDuration: ValueCheck = (value) =>
-  parseDuration(convertScalarToText(value)).ok
-    ? null
-    : t`"${convertScalarToText(value)}" is not a valid duration: use hours, minutes and seconds, such as 24h or 1h30m.`
-
-const checkOptionalDuration: ValueCheck = (value) => (value === '' ? null : checkDuration(value))
-
-const checkInt32: ValueCheck = (value) =>
-  typeof value === 'number' && (value >= 2 ** 31 || value < -(2 ** 31))
-    ? t`${value} is too large: the maximum is 2147483647.`
-    : null
+const maxInt32 = 2 ** 31 - 1
+const minInt32 = -(2 ** 31)
 
 const webhookPatterns = ['validatingWebhooks', 'mutatingWebhooks'].map(
   (kind) => `policies.centralAdmission.${kind}.[].webhooks.[]`,
@@ -46,37 +37,66 @@ const policyRulePatterns = ['controlPlane', 'workload'].flatMap((part) => [
 
 /** Settings that Go decodes more strictly than the chart's schema, even if their feature is off. */
 const strictSettings: readonly StrictSetting[] = [
-  { at: 'sleep.auto.afterInactivity', from: 32, fault: checkOptionalDuration },
-  { at: 'deletion.auto.afterInactivity', from: 32, fault: checkOptionalDuration },
-  { at: 'sleepMode.autoSleep.afterInactivity', from: 24, to: 31, fault: checkDuration },
-  { at: 'experimental.sleepMode.autoSleep.afterInactivity', from: 22, to: 23, fault: checkDuration },
-  { at: 'external.*', to: 31, fault: (value) => (isObject(value) ? null : t`This value must be a map.`) },
-  { at: 'controlPlane.statefulSet.highAvailability.replicas', fault: checkInt32 },
+  { pathPattern: 'sleep.auto.afterInactivity', firstChartMinor: 32, checkValue: checkOptionalDuration },
+  { pathPattern: 'deletion.auto.afterInactivity', firstChartMinor: 32, checkValue: checkOptionalDuration },
+  {
+    pathPattern: 'sleepMode.autoSleep.afterInactivity',
+    firstChartMinor: 24,
+    lastChartMinor: 31,
+    checkValue: checkDuration,
+  },
+  {
+    pathPattern: 'experimental.sleepMode.autoSleep.afterInactivity',
+    firstChartMinor: 22,
+    lastChartMinor: 23,
+    checkValue: checkDuration,
+  },
+  { pathPattern: 'external.*', lastChartMinor: 31, checkValue: checkMap },
+  { pathPattern: 'controlPlane.statefulSet.highAvailability.replicas', checkValue: checkInt32 },
   ...webhookPatterns.flatMap((webhook): StrictSetting[] => [
-    {
-      at: `${webhook}.clientConfig.caBundle`,
-      fault: (value) =>
-        isBase64(convertScalarToText(value))
-          ? null
-          : t`This CA bundle is not valid base64: encode the PEM file as one string.`,
-    },
-    { at: `${webhook}.clientConfig.service.port`, fault: checkInt32 },
-    { at: `${webhook}.timeoutSeconds`, fault: checkInt32 },
+    { pathPattern: `${webhook}.clientConfig.caBundle`, checkValue: checkCaBundle },
+    { pathPattern: `${webhook}.clientConfig.service.port`, checkValue: checkInt32 },
+    { pathPattern: `${webhook}.timeoutSeconds`, checkValue: checkInt32 },
   ]),
   ...policyRulePatterns.map((rule): StrictSetting => ({
-    at: `${rule}.ports.[].endPort`,
-    from: 31,
-    fault: checkInt32,
+    pathPattern: `${rule}.ports.[].endPort`,
+    firstChartMinor: 31,
+    checkValue: checkInt32,
   })),
 ]
 
 /** Finds values that the control plane cannot decode. It then exits before any other check. */
 export function* checkValueDecoding({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  for (const { at: pattern, fault: findFault, from = 0, to = Infinity } of strictSettings) {
-    if (chartMinor < from || chartMinor > to) continue
-    for (const [path, value] of findSettingEntries(values, pattern)) {
-      const message = findFault(value)
+  for (const { pathPattern, checkValue, firstChartMinor = 0, lastChartMinor = Infinity } of strictSettings) {
+    if (chartMinor < firstChartMinor || chartMinor > lastChartMinor) continue
+    for (const [path, value] of findSettingEntries(values, pathPattern)) {
+      const message = checkValue(value)
       if (message !== null) yield { path, message }
     }
   }
+}
+
+function checkDuration(value: Json): string | null {
+  const text = convertScalarToText(value)
+  if (parseDuration(text).ok) return null
+  return t`"${text}" is not a valid duration: use hours, minutes and seconds, such as 24h or 1h30m.`
+}
+
+function checkOptionalDuration(value: Json): string | null {
+  return value === '' ? null : checkDuration(value)
+}
+
+function checkInt32(value: Json): string | null {
+  if (typeof value !== 'number') return null
+  const isOutOfRange = Math.floor(value) > maxInt32 || value < minInt32
+  return isOutOfRange ? t`${value} is too large: the maximum is 2147483647.` : null
+}
+
+function checkMap(value: Json): string | null {
+  return isObject(value) ? null : t`This value must be a map.`
+}
+
+function checkCaBundle(value: Json): string | null {
+  if (isBase64(convertScalarToText(value))) return null
+  return t`This CA bundle is not valid base64: encode the PEM file as one string.`
 }

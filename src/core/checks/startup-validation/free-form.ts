@@ -5,41 +5,45 @@ import type { StartupRejection } from './rejection.ts'
 // The chart's schema accepts anything in some settings, but the control plane decodes them into Go types and
 // exits if that fails. This file describes those types and checks values against them.
 
-/**
- * Describes a Go type. `scalar` is a string that also accepts numbers and booleans, and `[shape]` is a list.
- * In a map, `*` stands for all keys, and keys without a shape are ignored.
- */
-export type GoShape =
-  | 'scalar'
-  | 'string'
-  | 'boolean'
-  | 'integer'
-  | readonly [GoShape]
-  | { readonly [key: string]: GoShape }
+/** `lenientString` is a string that also accepts numbers and booleans. */
+type ScalarType = 'lenientString' | 'string' | 'boolean' | 'integer'
+type ListType = readonly [itemType: GoShape]
+/** A struct or a map. `*` stands for all keys, and keys without a type are ignored. */
+interface MapType {
+  readonly [key: string]: GoShape
+}
 
-const selector: GoShape = {
-  matchLabels: { '*': 'scalar' },
-  matchExpressions: [{ key: 'scalar', operator: 'scalar', values: ['scalar'] }],
+/** Describes a Go type. For example, `{ add: ['string'] }` is a struct with a list of strings. */
+export type GoShape = ScalarType | ListType | MapType
+
+interface DecodingOptions {
+  /** The control plane accepts the keys of some settings, such as webhooks, in any case. */
+  readonly shouldIgnoreKeyCase?: boolean
+}
+
+const labelSelectorType: GoShape = {
+  matchLabels: { '*': 'lenientString' },
+  matchExpressions: [{ key: 'lenientString', operator: 'lenientString', values: ['lenientString'] }],
 }
 
 /** Settings of an admission webhook. */
 export const webhookShape: GoShape = {
   rules: [
     {
-      operations: ['scalar'],
+      operations: ['lenientString'],
       apiGroups: ['string'],
       apiVersions: ['string'],
       resources: ['string'],
       scope: 'string',
     },
   ],
-  namespaceSelector: selector,
-  objectSelector: selector,
-  matchConditions: [{ name: 'scalar', expression: 'scalar' }],
+  namespaceSelector: labelSelectorType,
+  objectSelector: labelSelectorType,
+  matchConditions: [{ name: 'lenientString', expression: 'lenientString' }],
 }
 
-const profile: GoShape = { type: 'string', localhostProfile: 'string' }
-const commonSecurity = {
+const securityProfileType: GoShape = { type: 'string', localhostProfile: 'string' }
+const commonSecurityFieldTypes = {
   seLinuxOptions: { user: 'string', role: 'string', type: 'string', level: 'string' },
   windowsOptions: {
     gmsaCredentialSpecName: 'string',
@@ -50,14 +54,14 @@ const commonSecurity = {
   runAsUser: 'integer',
   runAsGroup: 'integer',
   runAsNonRoot: 'boolean',
-  seccompProfile: profile,
-  appArmorProfile: profile,
+  seccompProfile: securityProfileType,
+  appArmorProfile: securityProfileType,
 } satisfies GoShape
 
 /** The security contexts of the pods that upgrade private nodes. */
 export const securityShapes: Readonly<Record<string, GoShape>> = {
   podSecurityContext: {
-    ...commonSecurity,
+    ...commonSecurityFieldTypes,
     supplementalGroups: ['integer'],
     supplementalGroupsPolicy: 'string',
     fsGroup: 'integer',
@@ -66,7 +70,7 @@ export const securityShapes: Readonly<Record<string, GoShape>> = {
     seLinuxChangePolicy: 'string',
   },
   containerSecurityContext: {
-    ...commonSecurity,
+    ...commonSecurityFieldTypes,
     capabilities: { add: ['string'], drop: ['string'] },
     privileged: 'boolean',
     readOnlyRootFilesystem: 'boolean',
@@ -75,41 +79,56 @@ export const securityShapes: Readonly<Record<string, GoShape>> = {
   },
 }
 
-/** Finds the parts of a value that Go cannot decode into a shape. */
+/** Finds the parts of a value that Go cannot decode into a type. */
 export function findShapeMismatches(
-  shape: GoShape,
+  goType: GoShape,
   value: Json | undefined,
   path: Path,
-  ignoresCase = false,
+  options: DecodingOptions = {},
 ): readonly StartupRejection[] {
   if (value === null || value === undefined) return []
-  if (typeof shape === 'string')
-    return matchesScalarShape(shape, value) ? [] : [{ path, message: describeExpectedShape(shape) }]
-  if (isList(shape))
-    return Array.isArray(value)
-      ? (value as readonly Json[]).flatMap((item, index) =>
-          findShapeMismatches(shape[0], item, [...path, String(index)], ignoresCase),
-        )
-      : [{ path, message: t`This value must be a list.` }]
+  if (typeof goType === 'string') {
+    return matchesScalarType(goType, value) ? [] : [{ path, message: describeExpectedScalar(goType) }]
+  }
+  if (isListType(goType)) {
+    if (!Array.isArray(value)) return [{ path, message: t`This value must be a list.` }]
+    const [itemType] = goType
+    const items: readonly Json[] = value
+    return items.flatMap((item, index) =>
+      findShapeMismatches(itemType, item, [...path, String(index)], options),
+    )
+  }
   if (!isObject(value)) return [{ path, message: t`This value must be a map.` }]
-  const isSameKey = (a: string, b: string): boolean =>
-    a === b || (ignoresCase && a.toLowerCase() === b.toLowerCase())
   return Object.entries(value).flatMap(([key, child]) => {
-    const shapeKey = Object.keys(shape).find((name) => name === '*' || isSameKey(name, key))
-    const childShape = shapeKey === undefined ? undefined : shape[shapeKey]
-    return childShape === undefined ? [] : findShapeMismatches(childShape, child, [...path, key], ignoresCase)
+    const childType = findFieldType(goType, key, options)
+    return childType === undefined ? [] : findShapeMismatches(childType, child, [...path, key], options)
   })
 }
 
-const isList = (shape: GoShape): shape is readonly [GoShape] => Array.isArray(shape)
-
-function matchesScalarShape(shape: GoShape & string, value: Json): boolean {
-  if (shape === 'scalar') return typeof value !== 'object'
-  return shape === 'integer' ? Number.isInteger(value) : typeof value === shape
+function isListType(goType: GoShape): goType is ListType {
+  return Array.isArray(goType)
 }
 
-function describeExpectedShape(shape: GoShape & string): string {
-  if (shape === 'boolean') return t`This value must be true or false, without quotes.`
-  if (shape === 'integer') return t`This value must be a whole number, without quotes.`
+function findFieldType(
+  mapType: MapType,
+  key: string,
+  { shouldIgnoreKeyCase }: DecodingOptions,
+): GoShape | undefined {
+  for (const [fieldName, fieldType] of Object.entries(mapType)) {
+    if (fieldName === '*' || fieldName === key) return fieldType
+    if (shouldIgnoreKeyCase && fieldName.toLowerCase() === key.toLowerCase()) return fieldType
+  }
+  return undefined
+}
+
+function matchesScalarType(scalarType: ScalarType, value: Json): boolean {
+  if (scalarType === 'lenientString') return typeof value !== 'object'
+  if (scalarType === 'integer') return Number.isInteger(value)
+  return typeof value === scalarType
+}
+
+function describeExpectedScalar(scalarType: ScalarType): string {
+  if (scalarType === 'boolean') return t`This value must be true or false, without quotes.`
+  if (scalarType === 'integer') return t`This value must be a whole number, without quotes.`
   return t`This value must be a string: put it in quotes.`
 }

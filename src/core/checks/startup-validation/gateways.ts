@@ -19,67 +19,73 @@ import {
   invalidFormatMessage,
 } from './wording.ts'
 
-// Repeats the checks of `sync.fromHost.gateways` that the vCluster control plane runs at startup, from chart
-// 0.35 on (`minor` 35). A mapping says under which name (`tenant`) a Gateway of the host cluster (`host`)
-// appears in the virtual cluster. Both sides are `namespace/name` or `namespace/*`.
+// Repeats the checks of `sync.fromHost.gateways` that the vCluster control plane runs at startup. Each
+// rejection is a value that would make it exit.
 
-const gatewaysPath = splitDottedPath('sync.fromHost.gateways')
-const mappingsPath = [...gatewaysPath, 'mappings', 'byName']
+/**
+ * Says under which name a Gateway of the host cluster appears in the virtual cluster. Both sides have the
+ * form `namespace/name` or `namespace/*`.
+ */
+interface Mapping {
+  readonly hostSide: string
+  readonly tenantSide: string
+}
 
-/** Namespaces of the virtual cluster that cannot contain synced Gateways. */
-const reservedNamespaces = ['kube-system', 'kube-public', 'kube-node-lease']
-
+/** One side of a mapping, after parsing. */
 interface Reference {
   readonly namespace: string
   readonly isWildcard: boolean
 }
 
+/**
+ * The valid mappings of whole namespaces, such as `team/*: apps/*`. For each namespace, only the first
+ * counts.
+ */
+interface WildcardMappings {
+  readonly byHostNamespace: ReadonlyMap<string, Mapping>
+  readonly byTenantNamespace: ReadonlyMap<string, Mapping>
+}
+
+const gatewaysPath = splitDottedPath('sync.fromHost.gateways')
+const mappingsPath = [...gatewaysPath, 'mappings', 'byName']
+const allowedRoutesPath = [...gatewaysPath, 'allowedRoutes']
+const firstMinorWithGatewaySync = 35
+
+/** Namespaces of the virtual cluster that cannot contain synced Gateways. */
+const reservedNamespaces = ['kube-system', 'kube-public', 'kube-node-lease']
+/** Matches the `*.` of `*.example.com`. */
+const hostnameWildcardPattern = /^\*\./
+
 /** Checks the mappings and the allowed routes. */
-export function checkSyncedGateways({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
-  if (chartMinor < 35 || !isSectionEnabled(values, 'sync.fromHost.gateways')) return []
-  const mappings = readTextEntries(values, mappingsPath)
+export function checkSyncedGateways(input: StartupInput): readonly StartupRejection[] {
+  if (!isGatewaySyncEnabled(input)) return []
+  const mappings = readMappings(input.values)
   if (mappings.length === 0)
     return [{ path: mappingsPath, message: noMappingsMessage(), sectionToDisable: gatewaysPath }]
-  const hostKeys = new Set(mappings.map(([host]) => host))
-  const repeatedIndexes = findDuplicateIndexes(mappings, ([, tenant]) => tenant)
-  const wildcardMappings = indexMappings(mappings)
-  const defaultPolicyPath = [...gatewaysPath, 'allowedRoutes', 'defaultVirtualNamespacePolicy']
-  const overridesPath = [...gatewaysPath, 'allowedRoutes', 'overrides']
-  return [
-    ...mappings.flatMap(([host, tenant], index) => {
-      const message =
-        findMappingFault(host, tenant) ??
-        (repeatedIndexes.has(index)
-          ? usedTwiceMessage(tenant)
-          : findOverlapFault(host, tenant, wildcardMappings))
-      return message === null ? [] : [{ path: [...mappingsPath, host], message }]
-    }),
-    ...checkNamespacePolicy(read.object(values, defaultPolicyPath), defaultPolicyPath),
-    ...read
-      .list(values, overridesPath)
-      .flatMap((item, index) => checkOverride(item, [...overridesPath, String(index)], hostKeys)),
-  ]
+  return [...checkMappings(mappings), ...checkAllowedRoutes(input.values, mappings)]
 }
 
 /** Finds mappings to the namespace of the release. Only the vCluster CLI checks that. */
-export function checkGatewaysInOwnNamespace({
-  values,
-  chartMinor,
-  release,
-}: StartupInput): readonly StartupRejection[] {
-  if (chartMinor < 35 || !isSectionEnabled(values, 'sync.fromHost.gateways') || release.namespace === '')
-    return []
-  return readTextEntries(values, mappingsPath)
-    .filter(([, tenant]) => parseReference(tenant)?.namespace === release.namespace)
-    .map(([host]) => ({
-      path: [...mappingsPath, host],
-      message: describeReservedNamespace(release.namespace),
+export function checkGatewaysInOwnNamespace(input: StartupInput): readonly StartupRejection[] {
+  const { namespace } = input.release
+  if (!isGatewaySyncEnabled(input) || namespace === '') return []
+  return readMappings(input.values)
+    .filter(({ tenantSide }) => parseReference(tenantSide)?.namespace === namespace)
+    .map(({ hostSide }) => ({
+      path: [...mappingsPath, hostSide],
+      message: describeReservedNamespace(namespace),
     }))
 }
 
-const describeReservedNamespace = (namespace: string): string =>
-  t`The namespace ${namespace} is reserved: use another one.`
+function isGatewaySyncEnabled({ values, chartMinor }: StartupInput): boolean {
+  return chartMinor >= firstMinorWithGatewaySync && isSectionEnabled(values, 'sync.fromHost.gateways')
+}
 
+function readMappings(values: Json): readonly Mapping[] {
+  return readTextEntries(values, mappingsPath).map(([hostSide, tenantSide]) => ({ hostSide, tenantSide }))
+}
+
+/** Parses `team/edge` or `team/*`. Returns null for any other form, and for invalid names. */
 function parseReference(text: string): Reference | null {
   const [namespace = '', name = '', ...rest] = text.split('/')
   const isValid =
@@ -87,85 +93,123 @@ function parseReference(text: string): Reference | null {
   return isValid ? { namespace, isWildcard: name === '*' } : null
 }
 
-type Mappings = readonly (readonly [host: string, tenant: string])[]
+/**
+ * Rejects each mapping at most once: if it is invalid, repeats a tenant side, or is covered by a wildcard.
+ */
+function* checkMappings(mappings: readonly Mapping[]): Generator<StartupRejection> {
+  const repeatedIndexes = findDuplicateIndexes(mappings, ({ tenantSide }) => tenantSide)
+  const wildcardMappings = indexWildcardMappings(mappings)
+  for (const [index, mapping] of mappings.entries()) {
+    let message = describeInvalidMapping(mapping)
+    if (repeatedIndexes.has(index)) message ??= usedTwiceMessage(mapping.tenantSide)
+    message ??= describeWildcardOverlap(mapping, wildcardMappings)
+    if (message !== null) yield { path: [...mappingsPath, mapping.hostSide], message }
+  }
+}
 
-function findMappingFault(key: string, value: string): string | null {
-  const host = parseReference(key)
-  const tenant = parseReference(value)
-  if (!host || !tenant) return invalidFormatMessage(host ? value : key, 'NAMESPACE/NAME, NAMESPACE/*')
-  if (reservedNamespaces.includes(tenant.namespace)) return describeReservedNamespace(tenant.namespace)
-  return host.isWildcard === tenant.isWildcard ? null : oneSidedWildcardMessage()
+/** Says what is wrong with a mapping in itself, or returns null if it is valid. */
+function describeInvalidMapping({ hostSide, tenantSide }: Mapping): string | null {
+  const expectedFormats = 'NAMESPACE/NAME, NAMESPACE/*'
+  const hostReference = parseReference(hostSide)
+  if (!hostReference) return invalidFormatMessage(hostSide, expectedFormats)
+  const tenantReference = parseReference(tenantSide)
+  if (!tenantReference) return invalidFormatMessage(tenantSide, expectedFormats)
+  if (reservedNamespaces.includes(tenantReference.namespace))
+    return describeReservedNamespace(tenantReference.namespace)
+  return hostReference.isWildcard === tenantReference.isWildcard ? null : oneSidedWildcardMessage()
+}
+
+function describeReservedNamespace(namespace: string): string {
+  return t`The namespace ${namespace} is reserved: use another one.`
+}
+
+function indexWildcardMappings(mappings: readonly Mapping[]): WildcardMappings {
+  const byHostNamespace = new Map<string, Mapping>()
+  const byTenantNamespace = new Map<string, Mapping>()
+  for (const mapping of mappings) {
+    const isValid = describeInvalidMapping(mapping) === null
+    if (!isValid || !isWildcardMapping(mapping)) continue
+    // The host sides are the keys of a map, so only the tenant sides can repeat.
+    byHostNamespace.set(getNamespace(mapping.hostSide), mapping)
+    const tenantNamespace = getNamespace(mapping.tenantSide)
+    if (!byTenantNamespace.has(tenantNamespace)) byTenantNamespace.set(tenantNamespace, mapping)
+  }
+  return { byHostNamespace, byTenantNamespace }
 }
 
 /**
- * Indexes the valid mappings by both sides, with keys such as `host team/*` and `tenant apps/*`. The value is
- * the host side of the first such mapping.
+ * Returns a message if a valid mapping names one Gateway, and a wildcard covers its namespace on either side.
  */
-const indexMappings = (mappings: Mappings): ReadonlyMap<string, string> =>
-  new Map(
-    mappings
-      .filter(([host, tenant]) => findMappingFault(host, tenant) === null)
-      .flatMap(([host, tenant]) => [[`host ${host}`, host] as const, [`tenant ${tenant}`, host] as const])
-      .toReversed(),
-  )
-
-/**
- * Reports the mapping of a single Gateway if a wildcard mapping already covers its namespace on either side.
- */
-function findOverlapFault(
-  key: string,
-  value: string,
-  wildcardMappings: ReadonlyMap<string, string>,
-): string | null {
-  if (parseReference(key)?.isWildcard !== false) return null
-  const [from, to] = [parseReference(key)?.namespace, parseReference(value)?.namespace]
-  const coveringKey =
-    wildcardMappings.get(`host ${from ?? ''}/*`) ?? wildcardMappings.get(`tenant ${to ?? ''}/*`)
-  return coveringKey ? t`The mapping of ${coveringKey} already covers this one: remove one of them.` : null
+function describeWildcardOverlap(mapping: Mapping, wildcardMappings: WildcardMappings): string | null {
+  if (isWildcardMapping(mapping)) return null
+  const coveringMapping =
+    wildcardMappings.byHostNamespace.get(getNamespace(mapping.hostSide)) ??
+    wildcardMappings.byTenantNamespace.get(getNamespace(mapping.tenantSide))
+  if (!coveringMapping) return null
+  return t`The mapping of ${coveringMapping.hostSide} already covers this one: remove one of them.`
 }
 
-function checkNamespacePolicy(value: Json, path: Path): readonly StartupRejection[] {
-  const from = readScalarAtDottedPath(value, 'from')
+function isWildcardMapping({ hostSide }: Mapping): boolean {
+  return hostSide.endsWith('/*')
+}
+
+function getNamespace(mappingSide: string): string {
+  const [namespace = ''] = mappingSide.split('/')
+  return namespace
+}
+
+function* checkAllowedRoutes(values: Json, mappings: readonly Mapping[]): Generator<StartupRejection> {
+  const defaultPolicyPath = [...allowedRoutesPath, 'defaultVirtualNamespacePolicy']
+  yield* checkNamespacePolicy(read.object(values, defaultPolicyPath), defaultPolicyPath)
+
+  const mappedHostSides = new Set(mappings.map(({ hostSide }) => hostSide))
+  const overridesPath = [...allowedRoutesPath, 'overrides']
+  for (const [index, override] of read.list(values, overridesPath).entries()) {
+    const path = [...overridesPath, String(index)]
+    const policy = read.object(override, ['virtualNamespacePolicy'])
+    yield* checkNamespacePolicy(policy, [...path, 'virtualNamespacePolicy'])
+    yield* checkOverriddenGateway(override, path, mappedHostSides)
+    yield* checkAllowedHostnames(override, path)
+  }
+}
+
+/** Checks a policy that says from which namespaces routes may attach to a Gateway. */
+function checkNamespacePolicy(policy: Json, path: Path): readonly StartupRejection[] {
+  const routeSource = readScalarAtDottedPath(policy, 'from')
   const allowedSources = ['All', 'Same', 'Selector']
-  if (from !== '' && !allowedSources.includes(from))
-    return [{ path: [...path, 'from'], message: notAllowedValueMessage(from, allowedSources) }]
-  const labels = Object.keys(read.object(value, ['selector', 'matchLabels']))
-  const terms = read.list(value, ['selector', 'matchExpressions'])
-  return from === 'Selector' && labels.length + terms.length === 0
-    ? [{ path, message: t`Add a selector, or use ${'from: All'}.` }]
-    : []
+  if (routeSource !== '' && !allowedSources.includes(routeSource))
+    return [{ path: [...path, 'from'], message: notAllowedValueMessage(routeSource, allowedSources) }]
+  if (routeSource !== 'Selector') return []
+  const hasLabels = Object.keys(read.object(policy, ['selector', 'matchLabels'])).length > 0
+  const hasExpressions = read.list(policy, ['selector', 'matchExpressions']).length > 0
+  if (hasLabels || hasExpressions) return []
+  return [{ path, message: t`Add a selector, or use ${'from: All'}.` }]
 }
 
-/**
- * Checks an entry of `allowedRoutes.overrides`, which must name a mapped Gateway. Its host names may begin
- * with `*.`.
- */
-function checkOverride(item: Json, path: Path, hostKeys: ReadonlySet<string>): readonly StartupRejection[] {
-  const [namespace, name] = [
-    readScalarAtDottedPath(item, 'hostNamespace'),
-    readScalarAtDottedPath(item, 'name'),
-  ]
-  const isMapped = hostKeys.has(`${namespace}/${name}`) || hostKeys.has(`${namespace}/*`)
-  const isNamed = namespace !== '' && name !== ''
-  const message = isNamed
-    ? t`No mapping includes the Gateway ${namespace}/${name}: add one.`
-    : t`This override needs both hostNamespace and name of a Gateway.`
-  const hosts = read.list(item, ['allowedHostnames']).map(convertScalarToText)
-  return [
-    ...checkNamespacePolicy(read.object(item, ['virtualNamespacePolicy']), [
-      ...path,
-      'virtualNamespacePolicy',
-    ]),
-    ...(isNamed && isMapped ? [] : [{ path, message }]),
-    ...hosts.flatMap((host, index) =>
-      isValidObjectName(host.toLowerCase().trim().replace(/^\*\./, ''))
-        ? []
-        : [
-            {
-              path: [...path, 'allowedHostnames', String(index)],
-              message: invalidFormatMessage(host, 'team.example.com'),
-            },
-          ],
-    ),
-  ]
+/** An entry of `allowedRoutes.overrides` must name a mapped Gateway of the host cluster. */
+function checkOverriddenGateway(
+  override: Json,
+  path: Path,
+  mappedHostSides: ReadonlySet<string>,
+): readonly StartupRejection[] {
+  const namespace = readScalarAtDottedPath(override, 'hostNamespace')
+  const name = readScalarAtDottedPath(override, 'name')
+  if (namespace === '' || name === '')
+    return [{ path, message: t`This override needs both hostNamespace and name of a Gateway.` }]
+  const isMapped = mappedHostSides.has(`${namespace}/${name}`) || mappedHostSides.has(`${namespace}/*`)
+  return isMapped
+    ? []
+    : [{ path, message: t`No mapping includes the Gateway ${namespace}/${name}: add one.` }]
+}
+
+function* checkAllowedHostnames(override: Json, path: Path): Generator<StartupRejection> {
+  const hostnames = read.list(override, ['allowedHostnames']).map(convertScalarToText)
+  for (const [index, hostname] of hostnames.entries()) {
+    const domain = hostname.toLowerCase().trim().replace(hostnameWildcardPattern, '')
+    if (isValidObjectName(domain)) continue
+    yield {
+      path: [...path, 'allowedHostnames', String(index)],
+      message: invalidFormatMessage(hostname, 'team.example.com'),
+    }
+  }
 }

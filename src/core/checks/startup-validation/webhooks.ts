@@ -12,9 +12,6 @@ import {
 } from './rejection.ts'
 import { exactlyOneMessage, missingSettingMessage, invalidFormatMessage } from './wording.ts'
 
-/** The control plane accepts the keys of a webhook in any case. */
-const ignoresKeyCase = true
-
 /**
  * Checks the webhooks in `policies.centralAdmission` as the vCluster control plane does at startup. Each
  * rejection would make it exit.
@@ -23,7 +20,7 @@ export const checkAdmissionWebhooks = ({ values, chartMinor }: StartupInput): re
   ['validatingWebhooks', 'mutatingWebhooks']
     .flatMap((kind) => findSettingEntries(values, `policies.centralAdmission.${kind}.[].webhooks.[]`))
     .flatMap(([path, webhook]) => [
-      ...findShapeMismatches(webhookShape, webhook, path, ignoresKeyCase),
+      ...findShapeMismatches(webhookShape, webhook, path, { shouldIgnoreKeyCase: true }),
       ...checkClientConfig(read.object(webhook, ['clientConfig']), [...path, 'clientConfig'], chartMinor),
     ])
 

@@ -6,118 +6,26 @@ import {
   listWorkloadsWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
-import { read } from '../../../text/values/tree.ts'
+import { getAtPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
+import type { Path } from '../../../text/json.ts'
 
-// This rule checks that the affinity terms of the control plane, etcd and CoreDNS have the structure that
-// Kubernetes requires. `item` is an entry of the list of required or preferred terms. `term` is the same for
-// a required one, and its `podAffinityTerm` for a preferred one.
+// This rule checks that the pod affinity terms of the control plane, etcd and CoreDNS have the structure that
+// Kubernetes requires. It also warns about a node affinity that compares a label with something other than a
+// whole number.
 
-const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
+const selectorOperators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
+const minWeight = 1
+const maxWeight = 100
+/** Matches `8` and `-8`, but not `8.5` or `8Gi`. */
+const wholeNumberPattern = /^[+-]?\d+$/
 
-function listSelectorFaults(selector: Json | undefined): readonly string[] {
-  return read.list(selector, ['matchExpressions']).flatMap((expression) => {
-    const operator = read.string(expression, ['operator'])
-    if (!operators.includes(operator)) return [t`"${operator}" is not a valid operator`]
-    const needsValues = operator === 'In' || operator === 'NotIn'
-    return needsValues && read.list(expression, ['values']).length === 0 ? [t`${operator} needs values`] : []
-  })
-}
-
-/** Lists the reasons for which the API server rejects a term. The list is empty for a valid one. */
-function listTermFaults({
-  listEntry,
-  podAffinityTerm,
-  isRequired,
-  topologyKey,
-}: AffinityTerm): readonly string[] {
-  if (!isObject(listEntry)) return [t`${formatValueForMessage(listEntry)} is not a valid affinity term`]
-  const weight = listEntry['weight']
-  const hasValidWeight =
-    typeof weight === 'number' && Number.isInteger(weight) && weight >= 1 && weight <= 100
-  return [
-    ...(!isRequired && !hasValidWeight ? [t`weight must be between 1 and 100`] : []),
-    ...(!isRequired && !isObject(listEntry['podAffinityTerm']) ? [t`podAffinityTerm is missing`] : []),
-    ...(isRequired && isObject(listEntry['podAffinityTerm'])
-      ? [t`podAffinityTerm is allowed only in preferred terms`]
-      : []),
-    ...(topologyKey === '' ? [t`topologyKey is missing`] : []),
-    ...listSelectorFaults(isObject(podAffinityTerm) ? podAffinityTerm['labelSelector'] : undefined),
-  ]
-}
-
-/**
- * Converts a term to the format of its list, required or preferred. Returns null if that would not make it
- * valid.
- */
-function repairTerm({ listEntry, isRequired }: AffinityTerm): JsonObject | null {
-  if (!isObject(listEntry)) return null
-  const { weight, podAffinityTerm, ...otherFields } = listEntry
-  const termFields = isObject(podAffinityTerm) ? podAffinityTerm : otherFields
-  const term = {
-    ...termFields,
-    topologyKey: read.string(termFields, ['topologyKey']) || 'kubernetes.io/hostname',
-  }
-  if (listSelectorFaults(term['labelSelector' as keyof typeof term]).length > 0) return null
-  if (isRequired) return term
-  const hasValidWeight = typeof weight === 'number' && weight >= 1 && weight <= 100
-  return { weight: hasValidWeight ? Math.round(weight) : 100, podAffinityTerm: term }
-}
-
-function checkTerm(context: RuleContext, term: AffinityTerm) {
-  const faults = listTermFaults(term)
-  if (faults.length === 0) return []
-  const repairedTerm = repairTerm(term)
-  // A fix that has to guess the topology key needs confirmation, because the key decides where pods may run.
-  const createFix = term.topologyKey === '' ? fix.toConfirm : fix.safe
-  const fixPart = repairedTerm
-    ? { fix: createFix(t`Correct the rule`, editList.replace(context, term.path, repairedTerm)) }
-    : {}
-  const message = t`Kubernetes rejects this ${term.kind} rule: ${faults.join('; ')}.`
-  return [{ paths: [term.path], message, ...fixPart }]
-}
-
-/** Kubernetes accepts Gt and Lt with any text, but the scheduler compares only whole numbers. */
-const checkNumericComparisons = (context: RuleContext): readonly RawFinding[] =>
-  listWorkloadsWithPaths(context).flatMap(({ schedulingPath }) => {
-    const path = [
-      ...schedulingPath,
-      'affinity',
-      'nodeAffinity',
-      affinityListKeys.required,
-      'nodeSelectorTerms',
-    ]
-    return read.list(context.values, path).flatMap((term, index) =>
-      read.list(term, ['matchExpressions']).flatMap((expression, expressionIndex): readonly RawFinding[] => {
-        const operator = read.string(expression, ['operator'])
-        const [value] = read.list(expression, ['values'])
-        const isComparison = operator === 'Gt' || operator === 'Lt'
-        if (!isComparison || typeof value !== 'string') return []
-        const isWholeNumber = /^[+-]?\d+$/.test(value)
-        if (isWholeNumber) return []
-        const message = t`No node matches: ${operator} needs a whole number, not ${formatValueForMessage(value)}.`
-        return [
-          {
-            paths: [[...path, `${index}`, 'matchExpressions', `${expressionIndex}`]],
-            message,
-            severity: 'warning',
-          },
-        ]
-      }),
-    )
-  })
-
+// Data for the examples of the rule.
 const controlPlaneSelector = { labelSelector: { matchLabels: { app: 'vcluster' } } }
 const perNodeTerm = { ...controlPlaneSelector, topologyKey: 'kubernetes.io/hostname' }
-const antiAffinityExample = (podAntiAffinity: JsonObject): RuleExample =>
-  ruleExample.statefulSet({ scheduling: { affinity: { podAntiAffinity } } })
-const requiredTermsExample = (...terms: readonly JsonObject[]): RuleExample =>
-  antiAffinityExample({ requiredDuringSchedulingIgnoredDuringExecution: terms })
-const preferredTermsExample = (...terms: readonly JsonObject[]): RuleExample =>
-  antiAffinityExample({ preferredDuringSchedulingIgnoredDuringExecution: terms })
 
 export const affinityShapeRule: Rule = {
   id: 'affinity-shape',
@@ -126,8 +34,10 @@ export const affinityShapeRule: Rule = {
   why: 'Required terms need a topologyKey. Preferred terms need a weight from 1 to 100, and a podAffinityTerm that contains the rest.',
   docs: ['https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#scheduling'],
   check: (context) => [
-    ...listAffinityTerms(context).flatMap((term) => checkTerm(context, term)),
-    ...checkNumericComparisons(context),
+    ...listAffinityTerms(context).flatMap((term) => checkPodAffinityTerm(context, term)),
+    ...listWorkloadsWithPaths(context).flatMap(({ schedulingPath }) =>
+      checkNodeAffinity(context, schedulingPath),
+    ),
   ],
   examples: {
     bad: [
@@ -149,4 +59,116 @@ export const affinityShapeRule: Rule = {
       preferredTermsExample({ weight: 100, podAffinityTerm: perNodeTerm }),
     ],
   },
+}
+
+function checkPodAffinityTerm(context: RuleContext, term: AffinityTerm): readonly RawFinding[] {
+  const faults = listTermFaults(term)
+  if (faults.length === 0) return []
+  const message = t`Kubernetes rejects this ${term.kind} rule: ${faults.join('; ')}.`
+  const finding = { paths: [term.path], message }
+
+  const repairedEntry = repairListEntry(term)
+  if (!repairedEntry) return [finding]
+  // A fix that has to guess the topology key needs confirmation, because the key decides where pods may run.
+  const createFix = term.topologyKey === '' ? fix.toConfirm : fix.safe
+  const repairEdit = editList.replace(context, term.path, repairedEntry)
+  return [{ ...finding, fix: createFix(t`Correct the rule`, repairEdit) }]
+}
+
+/**
+ * Lists the reasons for which the API server rejects a term. An entry of the required list must look like
+ * `{ labelSelector, topologyKey }`. The preferred list wraps the same fields: `{ weight, podAffinityTerm: {
+ * labelSelector, topologyKey } }`.
+ */
+function listTermFaults(term: AffinityTerm): readonly string[] {
+  const { listEntry } = term
+  if (!isObject(listEntry)) return [t`${formatValueForMessage(listEntry)} is not a valid affinity term`]
+  const faults: string[] = []
+  const isWrapped = isObject(listEntry['podAffinityTerm'])
+  if (term.isRequired) {
+    if (isWrapped) faults.push(t`podAffinityTerm is allowed only in preferred terms`)
+  } else {
+    const weight = listEntry['weight']
+    const hasValidWeight = Number.isInteger(weight) && isInWeightRange(weight)
+    if (!hasValidWeight) faults.push(t`weight must be between 1 and 100`)
+    if (!isWrapped) faults.push(t`podAffinityTerm is missing`)
+  }
+  if (term.topologyKey === '') faults.push(t`topologyKey is missing`)
+  const labelSelector = getAtPath(term.podAffinityTerm, ['labelSelector'])
+  return [...faults, ...listSelectorFaults(labelSelector)]
+}
+
+function isInWeightRange(weight: Json | undefined): weight is number {
+  return typeof weight === 'number' && weight >= minWeight && weight <= maxWeight
+}
+
+function listSelectorFaults(labelSelector: Json | undefined): readonly string[] {
+  const faults: string[] = []
+  for (const expression of read.list(labelSelector, ['matchExpressions'])) {
+    const operator = read.string(expression, ['operator'])
+    const needsValues = operator === 'In' || operator === 'NotIn'
+    const hasValues = read.list(expression, ['values']).length > 0
+    if (!selectorOperators.includes(operator)) faults.push(t`"${operator}" is not a valid operator`)
+    if (needsValues && !hasValues) faults.push(t`${operator} needs values`)
+  }
+  return faults
+}
+
+/**
+ * Converts an entry to the format of its list, required or preferred, and supplies a missing topology key or
+ * weight. Returns null if that would not make it valid.
+ */
+function repairListEntry({ listEntry, isRequired }: AffinityTerm): JsonObject | null {
+  if (!isObject(listEntry)) return null
+  const { weight, podAffinityTerm, ...otherFields } = listEntry
+  const termFields: JsonObject = isObject(podAffinityTerm) ? podAffinityTerm : otherFields
+  if (listSelectorFaults(termFields['labelSelector']).length > 0) return null
+
+  const topologyKey = read.string(termFields, ['topologyKey']) || 'kubernetes.io/hostname'
+  const repairedFields = { ...termFields, topologyKey }
+  if (isRequired) return repairedFields
+  const repairedWeight = isInWeightRange(weight) ? Math.round(weight) : maxWeight
+  return { weight: repairedWeight, podAffinityTerm: repairedFields }
+}
+
+/** Checks each expression in the required node affinity of one workload. */
+function checkNodeAffinity({ values }: RuleContext, schedulingPath: Path): readonly RawFinding[] {
+  const requiredPath = [...schedulingPath, 'affinity', 'nodeAffinity', affinityListKeys.required]
+  const nodeTermsPath = [...requiredPath, 'nodeSelectorTerms']
+  const findings: RawFinding[] = []
+  for (const [termIndex, nodeTerm] of read.list(values, nodeTermsPath).entries()) {
+    const expressionsPath = [...nodeTermsPath, String(termIndex), 'matchExpressions']
+    for (const [index, expression] of read.list(nodeTerm, ['matchExpressions']).entries()) {
+      findings.push(...checkNumericComparison(expression, [...expressionsPath, String(index)]))
+    }
+  }
+  return findings
+}
+
+/**
+ * Reports an expression such as `{ operator: 'Gt', values: ['8Gi'] }`. Kubernetes accepts Gt and Lt with any
+ * text, but the scheduler compares only whole numbers.
+ */
+function checkNumericComparison(expression: Json, path: Path): readonly RawFinding[] {
+  const operator = read.string(expression, ['operator'])
+  const [value] = read.list(expression, ['values'])
+  const isComparison = operator === 'Gt' || operator === 'Lt'
+  if (!isComparison || typeof value !== 'string') return []
+  if (wholeNumberPattern.test(value)) return []
+  const message = t`No node matches: ${operator} needs a whole number, not ${formatValueForMessage(value)}.`
+  return [{ paths: [path], message, severity: 'warning' }]
+}
+
+// Builders for the examples of the rule.
+
+function requiredTermsExample(...terms: readonly JsonObject[]): RuleExample {
+  return antiAffinityExample({ requiredDuringSchedulingIgnoredDuringExecution: terms })
+}
+
+function preferredTermsExample(...terms: readonly JsonObject[]): RuleExample {
+  return antiAffinityExample({ preferredDuringSchedulingIgnoredDuringExecution: terms })
+}
+
+function antiAffinityExample(podAntiAffinity: JsonObject): RuleExample {
+  return ruleExample.statefulSet({ scheduling: { affinity: { podAntiAffinity } } })
 }

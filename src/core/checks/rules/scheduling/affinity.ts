@@ -1,19 +1,14 @@
 import { t } from '../../../../i18n/index.ts'
-import type { NodeFit } from '../../../cluster/needs/node-fit.ts'
 import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
 import { findPinnedNodeName } from '../../../cluster/topology/placement.ts'
 import {
   type AffinityTerm,
   listAffinityTerms,
-  listWorkloadsWithPaths,
   type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
-import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
 import type { Edit } from '../../../config.ts'
-import { isObject, type JsonObject } from '../../../text/json.ts'
-import { read, setAtPath } from '../../../text/values/tree.ts'
-import { ruleExample } from '../../engine/example.ts'
+import { read } from '../../../text/values/tree.ts'
 import {
   formatNodeNames,
   matchHostNodes,
@@ -23,268 +18,48 @@ import {
 } from '../host-cluster/host-nodes.ts'
 import type { Rule, RuleContext, Fix, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { editList, fix, editValue } from '../../engine/fixes.ts'
-import { buildKeepApartFix, chooseFixSelector } from './keep-apart.ts'
-import { formatSelectorForMessage } from '../../engine/wording.ts'
+import { buildKeepApartFix } from './keep-apart.ts'
+import { countFittingNodes, ratePendingPods, countFittingZones } from './worst-placement.ts'
 import {
-  survivesNodeFailure,
-  countFittingNodes,
-  ratePendingPods,
-  countFittingZones,
-} from './worst-placement.ts'
+  buildPreferredTerms,
+  buildRequiredTerms,
+  controlPlaneAffinityExample,
+  controlPlaneExampleLabels,
+  etcdAntiAffinityExample,
+  sqliteAffinityExample,
+} from './affinity-examples.ts'
+import { isSelectingOwnPods } from './affinity-selector.ts'
 
-// These rules report pod anti-affinity terms that have no effect, or that need more nodes or zones than the
-// host cluster has. A "workload" is the control plane, etcd or CoreDNS here. In an `AffinityTerm`, `item` is
-// the entry of the list of required or preferred terms. `term` is the same for a required one, and its
-// `podAffinityTerm` for a preferred one.
+// Required pod anti-affinity gives each pod of a workload (the control plane, etcd or CoreDNS) a node or a
+// zone of its own. These rules report it if the host cluster has too few nodes or zones for that, or none to
+// spare.
 
 const hostnameKey = 'kubernetes.io/hostname'
+const zoneKey = 'topology.kubernetes.io/zone'
 const schedulingDocs = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
-
-const selectsItself = ({ podAffinityTerm, workload }: AffinityTerm): boolean =>
-  matchesLabelSelector(
-    isObject(podAffinityTerm) ? podAffinityTerm['labelSelector'] : undefined,
-    workload.podLabels,
-  )
-
-/** Returns the path from the list item to the affinity term itself. */
-const getTermSubpath = ({ isRequired }: AffinityTerm): readonly string[] =>
-  isRequired ? [] : ['podAffinityTerm']
-
-/** Checks whether there would be enough nodes for the term once it selects the right pods. */
-function isFeasible({ cluster }: RuleContext, { isRequired, topologyKey, workload }: AffinityTerm): boolean {
-  return (
-    !isRequired || topologyKey !== hostnameKey || cluster.nodes === null || workload.replicas <= cluster.nodes
-  )
-}
-
-function buildSelectOwnPodsFix(context: RuleContext, term: AffinityTerm): Fix {
-  const matchLabels = chooseFixSelector(context, term.workload)
-  const { path, listEntry } = term
-  const changedItem = isObject(listEntry)
-    ? setAtPath(listEntry, [...getTermSubpath(term), 'labelSelector'], { matchLabels })
-    : listEntry
-  return fix.safe(
-    t`Select ${formatSelectorForMessage(matchLabels)}`,
-    editList.replace(context, path, changedItem),
-  )
-}
-
-function formatPreferTitle({ name }: WorkloadWithPaths): string {
-  if (name === 'etcd') return t`Prefer different nodes for etcd`
-  return name === 'CoreDNS'
-    ? t`Prefer different nodes for CoreDNS`
-    : t`Prefer different nodes for the control plane`
-}
-
-function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit {
-  const listPath = path.slice(0, -1)
-  return read.list(context.values, listPath).length > 1
-    ? editList.remove(context, path)
-    : editValue.unset(listPath)
-}
-
-/** Builds a fix that moves a required term to the preferred ones. */
-function buildMakePreferredFix(context: RuleContext, term: AffinityTerm): Fix {
-  const { path, listEntry, workload } = term
-  // The path ends in the name of the list and an index.
-  const preferredPath = [...path.slice(0, -2), affinityListKeys.preferred]
-  return fix.toConfirm(
-    formatPreferTitle(workload),
-    buildRemoveTermEdit(context, term),
-    editValue.set(preferredPath, [
-      ...read.list(context.values, preferredPath),
-      { weight: 100, podAffinityTerm: listEntry },
-    ]),
-  )
-}
-
-/**
- * Builds the fixes for a term that needs more nodes than there are. Making it a preference causes another
- * warning, so that fix comes last.
- */
-function buildFewNodesFixes(
-  context: RuleContext,
-  term: AffinityTerm,
-  nodes: number,
-): Pick<RawFinding, 'fix' | 'alternatives'> {
-  const { workload } = term
-  const makePreferredFix = buildMakePreferredFix(context, term)
-  const { title, patch } = buildKeepApartFix(context, workload)
-  // A patch with `cluster` is the fix "Plan for N nodes". It only changes the stated number, which does not
-  // help if the real nodes were read from the host cluster.
-  const isKeepApartFixUseful = nodes === context.cluster.nodes && !(patch.cluster && context.host?.nodes)
-  if (!isKeepApartFixUseful) return { fix: makePreferredFix }
-  const mainPatch = patch.cluster
-    ? { cluster: patch.cluster }
-    : { edits: [buildRemoveTermEdit(context, term), ...(patch.edits ?? [])] }
-  return { fix: { kind: 'confirm', title, patch: mainPatch }, alternatives: [makePreferredFix] }
-}
-
-/**
- * Finds the required anti-affinity terms that keep a workload's pods apart from each other. By default, that
- * means on different nodes.
- */
-const findRequiredAntiAffinity = (context: RuleContext, key = hostnameKey): readonly AffinityTerm[] =>
-  listAffinityTerms(context).filter(
-    (term) =>
-      term.kind === 'podAntiAffinity' && term.isRequired && term.topologyKey === key && selectsItself(term),
-  )
-
-function describeNodeShortage(
-  workload: WorkloadWithPaths,
-  fit: NodeFit | null,
-  nodes: number | null,
-): string {
-  const { replicas, podsDisplayName } = workload
-  const pinnedNode = findPinnedNodeName(workload)
-  if (pinnedNode !== null)
-    return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
-  if (fit?.unfitNodesByReason.size)
-    return t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(fit.fitting)} can run them (${describeUnfitNodes(fit)}).`
-  return nodes === null
-    ? t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
-    : t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodes}.`
-}
-
-/**
- * Reports zone anti-affinity that needs more zones than the host cluster has. Skipped if a usable node has no
- * zone label, because the term does not limit the pods on such a node.
- */
-const checkZoneCount = (context: RuleContext): readonly RawFinding[] =>
-  findRequiredAntiAffinity(context, 'topology.kubernetes.io/zone').flatMap(({ workload, path }) => {
-    const zoneNames = listFittingZones(context, workload)
-    const zones = countFittingZones(context, workload)
-    if (zones === 0 || zones >= workload.replicas) return []
-    if (matchHostNodes(context, workload)?.fitting.some(({ zone }) => !zone)) return []
-    const message = t`The ${workload.podsDisplayName} need ${workload.replicas} zones, but the host cluster has ${zoneNames ? `${zones} (${zoneNames.join(', ')})` : zones}.`
-    return [{ paths: [path, workload.replicasPath], message }]
-  })
-
-const deploy = { enabled: true }
-function buildControlPlaneOverrides(
-  replicas: number,
-  podAntiAffinity: JsonObject,
-  isOnEtcd = true,
-): JsonObject {
-  const scheduling = { affinity: { podAntiAffinity } }
-  return {
-    controlPlane: {
-      ...(isOnEtcd ? { backingStore: { etcd: { deploy } } } : {}),
-      statefulSet: { highAvailability: { replicas }, scheduling },
-    },
-  }
-}
-const buildRequiredTerms = (labels: JsonObject, topologyKey: string = hostnameKey): JsonObject => ({
-  requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: { matchLabels: labels }, topologyKey }],
-})
-const buildPreferredTerms = (labels: JsonObject): JsonObject => ({
-  preferredDuringSchedulingIgnoredDuringExecution: [
-    { weight: 100, podAffinityTerm: { labelSelector: { matchLabels: labels }, topologyKey: hostnameKey } },
-  ],
-})
-const controlPlaneLabels = { app: 'vcluster', release: 'my-vcluster' }
-const etcdAffinityExample = (podAntiAffinity: JsonObject, replicas = 3): RuleExample =>
-  ruleExample.etcdStatefulSet({
-    highAvailability: { replicas },
-    scheduling: { affinity: { podAntiAffinity } },
-  })
+const maxPreferenceWeight = 100
 
 export const affinityRules: readonly Rule[] = [
-  {
-    id: 'affinity-selector-mismatch',
-    severity: 'warning',
-    title: 'Anti-affinity rule does not match its own pods',
-    why: 'The selector must match the labels of the pods. Labels under "labels" go on the workload object; only "pods.labels" reach the pods.',
-    docs: [
-      'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1',
-      'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
-    ],
-    check(context) {
-      const spreadWorkloadNames = listWorkloadsWithPaths(context)
-        .filter((workload) => survivesNodeFailure(context, workload))
-        .map(({ name }) => name)
-      return listAffinityTerms(context)
-        .filter(
-          (term) => term.kind === 'podAntiAffinity' && isObject(term.podAffinityTerm) && !selectsItself(term),
-        )
-        .map((term) => {
-          const { workload, path } = term
-          const matchLabels = read.object(term.podAffinityTerm, ['labelSelector', 'matchLabels'])
-          const text =
-            Object.keys(matchLabels).length > 0 ? formatSelectorForMessage(matchLabels) : t`other labels`
-          return {
-            paths: [[...path, ...getTermSubpath(term), 'labelSelector']],
-            message: t`The rule selects ${text}, but the ${workload.podsDisplayName} have ${formatSelectorForMessage(workload.chartPodLabels)}, so it has no effect.`,
-            // If other rules already keep the pods apart, the term may be meant to keep other pods away.
-            ...(spreadWorkloadNames.includes(workload.name) && { severity: 'info' }),
-            ...(isFeasible(context, term) ? { fix: buildSelectOwnPodsFix(context, term) } : {}),
-          }
-        })
-    },
-    examples: {
-      bad: [
-        {
-          overrides: buildControlPlaneOverrides(3, buildRequiredTerms({ app: 'vcluster', release: 'other' })),
-        },
-        {
-          overrides: buildControlPlaneOverrides(
-            3,
-            buildPreferredTerms({ 'app.kubernetes.io/name': 'vcluster' }),
-          ),
-        },
-        etcdAffinityExample(buildRequiredTerms({ app: 'vcluster' })),
-        { overrides: buildControlPlaneOverrides(1, buildRequiredTerms({ app: 'other' })) },
-        ...[1, 2].map((nodes) => ({
-          overrides: buildControlPlaneOverrides(2, buildRequiredTerms({ app: 'other' })),
-          cluster: { nodes },
-        })),
-      ],
-      good: [
-        { overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)) },
-        { overrides: buildControlPlaneOverrides(3, buildPreferredTerms({ app: 'vcluster' })) },
-        etcdAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd', release: 'my-vcluster' })),
-      ],
-    },
-  },
   {
     id: 'antiaffinity-needs-nodes',
     severity: ratePendingPods,
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [schedulingDocs],
-    check(context) {
-      const nodeProblems = findRequiredAntiAffinity(context).flatMap((term): RawFinding[] => {
-        const { workload, path } = term
-        // Null means that the number of nodes is unknown, so only one is certain.
-        const nodes = countFittingNodes(context, workload)
-        if (nodes === null && hasNodesOnDemand(context.host)) return []
-        // If no node fits at all, another rule reports that.
-        if (nodes === 0) return []
-        const needsMoreNodes = workload.replicas > (nodes ?? 1)
-        if (!needsMoreNodes) return []
-        return [
-          {
-            paths: [path, workload.replicasPath],
-            message: describeNodeShortage(workload, matchHostNodes(context, workload), nodes),
-            ...(nodes === null ? { missingFact: 'nodes' } : buildFewNodesFixes(context, term, nodes)),
-          },
-        ]
-      })
-      return [...nodeProblems, ...checkZoneCount(context)]
-    },
+    check: (context) => [
+      ...listRequiredAntiAffinity(context, hostnameKey).flatMap((term) => checkNodeCount(context, term)),
+      ...listRequiredAntiAffinity(context, zoneKey).flatMap((term) => checkZoneCount(context, term)),
+    ],
     examples: {
       bad: [
+        { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 2 } },
+        podPerNodeExample({ replicas: 3 }),
+        { ...etcdMemberPerNodeExample({ replicas: 3 }), cluster: { nodes: 1 } },
+        podPerNodeExample({ replicas: 2 }),
+        { ...etcdMemberPerNodeExample({ replicas: 3 }), cluster: { nodes: 2 } },
+        { ...etcdMemberPerNodeExample({ replicas: 4 }), cluster: { nodes: 2 } },
         {
-          overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 2 },
-        },
-        { overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)) },
-        { ...etcdAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd' })), cluster: { nodes: 1 } },
-        { overrides: buildControlPlaneOverrides(2, buildRequiredTerms(controlPlaneLabels)) },
-        { ...etcdAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd' })), cluster: { nodes: 2 } },
-        { ...etcdAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd' }), 4), cluster: { nodes: 2 } },
-        {
-          overrides: buildControlPlaneOverrides(3, {
+          ...controlPlaneAffinityExample({
             requiredDuringSchedulingIgnoredDuringExecution: ['vcluster', 'other'].map((app) => ({
               labelSelector: { matchLabels: { app } },
               topologyKey: hostnameKey,
@@ -292,31 +67,16 @@ export const affinityRules: readonly Rule[] = [
           }),
           cluster: { nodes: 2 },
         },
-        {
-          overrides: buildControlPlaneOverrides(
-            3,
-            buildRequiredTerms(controlPlaneLabels, 'topology.kubernetes.io/zone'),
-          ),
-          host: { nodes: buildZonalExampleNodes('a', 'b', 'b') },
-        },
+        podPerZoneExample({ nodeZones: ['a', 'b', 'b'] }),
       ],
       good: [
+        { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 3 } },
         {
-          overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 3 },
-        },
-        {
-          overrides: buildControlPlaneOverrides(3, buildPreferredTerms(controlPlaneLabels)),
+          ...controlPlaneAffinityExample(buildPreferredTerms(controlPlaneExampleLabels)),
           cluster: { nodes: 1 },
         },
-        { overrides: buildControlPlaneOverrides(1, buildRequiredTerms(controlPlaneLabels)) },
-        {
-          overrides: buildControlPlaneOverrides(
-            3,
-            buildRequiredTerms(controlPlaneLabels, 'topology.kubernetes.io/zone'),
-          ),
-          host: { nodes: buildZonalExampleNodes('a', 'b', 'c') },
-        },
+        podPerNodeExample({ replicas: 1 }),
+        podPerZoneExample({ nodeZones: ['a', 'b', 'c'] }),
       ],
     },
   },
@@ -327,38 +87,12 @@ export const affinityRules: readonly Rule[] = [
     title: 'Rolling updates cannot finish on a single node',
     why: 'The new pod starts before the old one stops, but this rule does not let them share a node.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1 (strategy)'],
-    check(context) {
-      const { topology, cluster } = context
-      if (
-        topology.controlPlaneKind !== 'Deployment' ||
-        topology.controlPlaneReplicas !== 1 ||
-        cluster.nodes !== 1
-      )
-        return []
-      return findRequiredAntiAffinity(context)
-        .filter(({ workload }) => workload.name === 'control plane')
-        .map((term) => ({
-          paths: [term.path],
-          message: t`With a single node, the new pod of an upgrade stays Pending while the old one runs.`,
-          fix: buildMakePreferredFix(context, term),
-        }))
-    },
+    check: checkUpdateOnSingleNode,
     examples: {
-      bad: [
-        {
-          overrides: buildControlPlaneOverrides(1, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 1 },
-        },
-      ],
+      bad: [{ ...podPerNodeExample({ replicas: 1 }), cluster: { nodes: 1 } }],
       good: [
-        {
-          overrides: buildControlPlaneOverrides(1, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 2 },
-        },
-        {
-          overrides: buildControlPlaneOverrides(1, buildRequiredTerms(controlPlaneLabels), false),
-          cluster: { nodes: 1 },
-        },
+        { ...podPerNodeExample({ replicas: 1 }), cluster: { nodes: 2 } },
+        { ...sqliteAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)), cluster: { nodes: 1 } },
       ],
     },
   },
@@ -368,41 +102,172 @@ export const affinityRules: readonly Rule[] = [
     title: 'No spare node for an evicted pod',
     why: 'There are as many nodes as replicas, and replicas cannot share a node. With one more node, an evicted pod can be rescheduled.',
     docs: [schedulingDocs],
-    check(context) {
-      if (hasNodesOnDemand(context.host)) return []
-      return findRequiredAntiAffinity(context)
-        .filter(
-          ({ workload }) =>
-            workload.replicas > 1 &&
-            workload.replicas ===
-              (matchHostNodes(context, workload)?.fitting.length ?? context.cluster.nodes),
-        )
-        .map(({ workload, path }) => ({
-          paths: [path, workload.replicasPath],
-          message: t`${workload.replicas} ${workload.podsDisplayName} on ${workload.replicas} nodes: draining a node leaves one of them Pending.`,
-        }))
-    },
+    check: checkSpareNodes,
     examples: {
       bad: [
-        {
-          overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 3 },
-        },
-        {
-          overrides: buildControlPlaneOverrides(2, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 2 },
-        },
+        { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 3 } },
+        { ...podPerNodeExample({ replicas: 2 }), cluster: { nodes: 2 } },
       ],
       good: [
-        {
-          overrides: buildControlPlaneOverrides(3, buildRequiredTerms(controlPlaneLabels)),
-          cluster: { nodes: 4 },
-        },
-        {
-          overrides: buildControlPlaneOverrides(1, buildRequiredTerms(controlPlaneLabels), false),
-          cluster: { nodes: 1 },
-        },
+        { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 4 } },
+        { ...sqliteAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)), cluster: { nodes: 1 } },
       ],
     },
   },
 ]
+
+/** Lists the terms that force a workload's pods onto different nodes or zones, depending on the key. */
+function listRequiredAntiAffinity(context: RuleContext, topologyKey: string): readonly AffinityTerm[] {
+  return listAffinityTerms(context)
+    .filter((term) => term.kind === 'podAntiAffinity' && term.isRequired)
+    .filter((term) => term.topologyKey === topologyKey && isSelectingOwnPods(term))
+}
+
+function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawFinding[] {
+  const { workload } = term
+  const nodeCount = countFittingNodes(context, workload)
+  const isCountUnknown = nodeCount === null
+  if (isCountUnknown && hasNodesOnDemand(context.host)) return []
+  // If no node fits at all, another rule reports that.
+  if (nodeCount === 0) return []
+  const certainNodeCount = isCountUnknown ? 1 : nodeCount
+  if (workload.replicas <= certainNodeCount) return []
+
+  const finding = {
+    paths: [term.path, workload.replicasPath],
+    message: describeNodeShortage(context, workload, nodeCount),
+  }
+  if (isCountUnknown) return [{ ...finding, missingFact: 'nodes' }]
+
+  // A merely preferred term causes another warning, so that fix is the last choice.
+  const makePreferredFix = buildMakePreferredFix(context, term)
+  const strictFix = buildStrictFix(context, term, nodeCount)
+  if (!strictFix) return [{ ...finding, fix: makePreferredFix }]
+  return [{ ...finding, fix: strictFix, alternatives: [makePreferredFix] }]
+}
+
+function describeNodeShortage(
+  context: RuleContext,
+  workload: WorkloadWithPaths,
+  nodeCount: number | null,
+): string {
+  const { replicas, podsDisplayName } = workload
+  const pinnedNode = findPinnedNodeName(workload)
+  if (pinnedNode !== null)
+    return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
+  const nodeFit = matchHostNodes(context, workload)
+  if (nodeFit && nodeFit.unfitNodesByReason.size > 0)
+    return t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(nodeFit.fitting)} can run them (${describeUnfitNodes(nodeFit)}).`
+  if (nodeCount === null)
+    return t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
+  return t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.`
+}
+
+/**
+ * Builds a fix for too few nodes that still guarantees a spread: it replaces the term with an even spread, or
+ * raises the number of nodes that the user has stated. Returns null if neither applies.
+ */
+function buildStrictFix(context: RuleContext, term: AffinityTerm, fittingNodeCount: number): Fix | null {
+  // The general fix for keeping pods apart is based on the stated number of nodes.
+  const statedNodeCount = context.cluster.nodes
+  if (fittingNodeCount !== statedNodeCount) return null
+  const { title, patch } = buildKeepApartFix(context, term.workload)
+
+  const raisedNodeCountPatch = patch.cluster
+  if (raisedNodeCountPatch) {
+    // Another stated number does not help if the real nodes were read from the host cluster.
+    if (context.host?.nodes) return null
+    return { kind: 'confirm', title, patch: { cluster: raisedNodeCountPatch } }
+  }
+  const spreadEdits = patch.edits ?? []
+  return { kind: 'confirm', title, patch: { edits: [buildRemoveTermEdit(context, term), ...spreadEdits] } }
+}
+
+function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
+  const zoneCount = countFittingZones(context, workload)
+  const hasKnownZones = zoneCount > 0
+  if (!hasKnownZones || zoneCount >= workload.replicas) return []
+  // The term does not limit the pods on a node without a zone label.
+  const hasNodeWithoutZone = matchHostNodes(context, workload)?.fitting.some(({ zone }) => !zone)
+  if (hasNodeWithoutZone) return []
+
+  // The zones have names only if the nodes were read from the host cluster.
+  const zoneNames = listFittingZones(context, workload)
+  const zonesText = zoneNames ? `${zoneCount} (${zoneNames.join(', ')})` : zoneCount
+  const message = t`The ${workload.podsDisplayName} need ${workload.replicas} zones, but the host cluster has ${zonesText}.`
+  return [{ paths: [path, workload.replicasPath], message }]
+}
+
+function checkUpdateOnSingleNode(context: RuleContext): readonly RawFinding[] {
+  const { topology, cluster } = context
+  const isSinglePodDeployment =
+    topology.controlPlaneKind === 'Deployment' && topology.controlPlaneReplicas === 1
+  const hasSingleNode = cluster.nodes === 1
+  if (!isSinglePodDeployment || !hasSingleNode) return []
+  return listRequiredAntiAffinity(context, hostnameKey)
+    .filter(({ workload }) => workload.name === 'control plane')
+    .map((term) => ({
+      paths: [term.path],
+      message: t`With a single node, the new pod of an upgrade stays Pending while the old one runs.`,
+      fix: buildMakePreferredFix(context, term),
+    }))
+}
+
+function checkSpareNodes(context: RuleContext): readonly RawFinding[] {
+  if (hasNodesOnDemand(context.host)) return []
+  return listRequiredAntiAffinity(context, hostnameKey)
+    .filter(({ workload }) => hasExactlyOneNodePerReplica(context, workload))
+    .map(({ workload, path }) => ({
+      paths: [path, workload.replicasPath],
+      message: t`${workload.replicas} ${workload.podsDisplayName} on ${workload.replicas} nodes: draining a node leaves one of them Pending.`,
+    }))
+}
+
+function hasExactlyOneNodePerReplica(context: RuleContext, workload: WorkloadWithPaths): boolean {
+  if (workload.replicas <= 1) return false
+  // Unlike `countFittingNodes`, this count is not lowered for pods that are pinned to one node.
+  const nodeCount = matchHostNodes(context, workload)?.fitting.length ?? context.cluster.nodes
+  return workload.replicas === nodeCount
+}
+
+/** Builds a fix that moves a required term to the preferred ones. */
+function buildMakePreferredFix(context: RuleContext, term: AffinityTerm): Fix {
+  // The path of a term ends in the key of its list and an index.
+  const antiAffinityPath = term.path.slice(0, -2)
+  const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
+  const newEntry = { weight: maxPreferenceWeight, podAffinityTerm: term.listEntry }
+  return fix.toConfirm(
+    getMakePreferredFixTitle(term.workload),
+    buildRemoveTermEdit(context, term),
+    editValue.set(preferredPath, [...read.list(context.values, preferredPath), newEntry]),
+  )
+}
+
+function getMakePreferredFixTitle({ name }: WorkloadWithPaths): string {
+  if (name === 'etcd') return t`Prefer different nodes for etcd`
+  if (name === 'CoreDNS') return t`Prefer different nodes for CoreDNS`
+  return t`Prefer different nodes for the control plane`
+}
+
+function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit {
+  const listPath = path.slice(0, -1)
+  const hasOtherTerms = read.list(context.values, listPath).length > 1
+  return hasOtherTerms ? editList.remove(context, path) : editValue.unset(listPath)
+}
+
+// Builders for the examples of the rules.
+
+function podPerNodeExample({ replicas }: { replicas: number }): RuleExample {
+  return controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels), { replicas })
+}
+
+function podPerZoneExample({ nodeZones }: { nodeZones: readonly string[] }): RuleExample {
+  return {
+    ...controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels, zoneKey)),
+    host: { nodes: buildZonalExampleNodes(...nodeZones) },
+  }
+}
+
+function etcdMemberPerNodeExample({ replicas }: { replicas: number }): RuleExample {
+  return etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd' }), { replicas })
+}

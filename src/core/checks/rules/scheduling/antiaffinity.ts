@@ -13,39 +13,31 @@ import { survivesNodeFailure, describeNodeSharing } from './worst-placement.ts'
 // node takes them down together.
 
 const hostnameKey = 'kubernetes.io/hostname'
+const etcdAffinityPath = [...paths.etcdStatefulSet, 'scheduling', 'affinity']
+const etcdTemplateSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
-const threeReplicas: RuleExample['overrides'] = {
+// Data for the examples of the rules.
+const threeReplicaOverrides: RuleExample['overrides'] = {
   controlPlane: {
     backingStore: { etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } } },
     statefulSet: { highAvailability: { replicas: 3 } },
   },
 }
-const schedulingExample = (scheduling: NonNullable<RuleExample['overrides']>, replicas = 3): RuleExample =>
-  ruleExample.storeAndStatefulSet(
-    { etcd: { deploy: { enabled: true } } },
-    { highAvailability: { replicas }, scheduling },
-  )
-const selector = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
+const controlPlaneSelector = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
 const nodeAffinity = {
   requiredDuringSchedulingIgnoredDuringExecution: {
     nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'Exists' }] }],
   },
 }
-
-/**
- * Returns a finding title that says why the workload's per-node placement rules are not enough. If it has no
- * such rules, the finding keeps the title of its rule.
- */
-export function chooseSharedNodeTitle(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
-  const rules = readPlacementRules(workload).filter(
-    ({ domainKind: topologyLevel }) => topologyLevel === 'node',
-  )
-  if (rules.length === 0) return {}
-  return {
-    title: rules.some(({ isRequired }) => isRequired)
-      ? t`Replicas may share a node`
-      : t`Anti-affinity is only preferred`,
-  }
+const podAffinity = {
+  preferredDuringSchedulingIgnoredDuringExecution: [
+    { weight: 1, podAffinityTerm: { labelSelector: {}, topologyKey: hostnameKey } },
+  ],
+}
+const podAntiAffinity = {
+  requiredDuringSchedulingIgnoredDuringExecution: [
+    { labelSelector: { matchLabels: { app: 'vcluster-etcd' } }, topologyKey: hostnameKey },
+  ],
 }
 
 export const controlPlaneAntiAffinityRule: Rule = {
@@ -68,9 +60,9 @@ export const controlPlaneAntiAffinityRule: Rule = {
   },
   examples: {
     bad: [
-      { overrides: threeReplicas },
-      { overrides: threeReplicas, cluster: { nodes: 3 } },
-      { overrides: threeReplicas, cluster: { nodes: 2 } },
+      { overrides: threeReplicaOverrides },
+      { overrides: threeReplicaOverrides, cluster: { nodes: 3 } },
+      { overrides: threeReplicaOverrides, cluster: { nodes: 2 } },
       schedulingExample({ affinity: { nodeAffinity } }),
       schedulingExample({
         topologySpreadConstraints: [
@@ -78,7 +70,7 @@ export const controlPlaneAntiAffinityRule: Rule = {
             maxSkew: 1,
             topologyKey: hostnameKey,
             whenUnsatisfiable: 'ScheduleAnyway',
-            labelSelector: selector,
+            labelSelector: controlPlaneSelector,
           },
         ],
       }),
@@ -91,8 +83,8 @@ export const controlPlaneAntiAffinityRule: Rule = {
           },
         },
       }),
-      schedulingExample({}, 2),
-      { ...schedulingExample({}, 2), cluster: { nodes: 1 } },
+      schedulingExample({}, { replicas: 2 }),
+      { ...schedulingExample({}, { replicas: 2 }), cluster: { nodes: 1 } },
       ...['0.24', '0.25'].map((chart) => ({ ...schedulingExample({}), chart })),
     ],
     good: [
@@ -101,7 +93,7 @@ export const controlPlaneAntiAffinityRule: Rule = {
         affinity: {
           podAntiAffinity: {
             requiredDuringSchedulingIgnoredDuringExecution: [
-              { labelSelector: selector, topologyKey: hostnameKey },
+              { labelSelector: controlPlaneSelector, topologyKey: hostnameKey },
             ],
           },
         },
@@ -112,7 +104,7 @@ export const controlPlaneAntiAffinityRule: Rule = {
             maxSkew: 1,
             topologyKey: hostnameKey,
             whenUnsatisfiable: 'DoNotSchedule',
-            labelSelector: selector,
+            labelSelector: controlPlaneSelector,
           },
         ],
       }),
@@ -120,12 +112,110 @@ export const controlPlaneAntiAffinityRule: Rule = {
   },
 }
 
-const etcdAffinityPath = [...paths.etcdStatefulSet, 'scheduling', 'affinity']
-const docs = ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1']
+export const etcdAffinityRules: readonly Rule[] = [
+  {
+    id: 'etcd-affinity-drops-default',
+    severity: 'warning',
+    skipIfAmbiguous: 'store',
+    title: 'No anti-affinity for etcd',
+    why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
+    docs: [etcdTemplateSource],
+    check(context) {
+      const etcd = findEtcdAtRiskOfNodeFailure(context)
+      if (!etcd || !hasLostDefaultAntiAffinity(context, etcd)) return []
+      return [
+        {
+          paths: [etcdAffinityPath, paths.etcdReplicas],
+          message: `${describeNodeSharing(context, etcd)} ${t`Your affinity replaces the default anti-affinity.`}`,
+          fix: buildKeepApartFix(context, etcd),
+        },
+      ]
+    },
+    examples: {
+      bad: [etcdAffinityExample({ podAffinity })],
+      good: [
+        etcdAffinityExample({}),
+        etcdAffinityExample({ podAntiAffinity }),
+        etcdAffinityExample({ podAffinity }, { replicas: 1 }),
+      ],
+    },
+  },
+  {
+    id: 'etcd-antiaffinity-soft',
+    severity: 'warning',
+    skipIfAmbiguous: 'store',
+    title: 'Anti-affinity of etcd is only preferred',
+    why: 'The default anti-affinity is only preferred. If several members share a node, etcd can lose its quorum when that node fails.',
+    docs: [etcdTemplateSource],
+    check(context) {
+      const etcd = findEtcdAtRiskOfNodeFailure(context)
+      if (!etcd || hasLostDefaultAntiAffinity(context, etcd)) return []
+      const message = describeNodeSharing(context, etcd)
+      return [{ paths: [etcdAffinityPath], message, fix: buildKeepApartFix(context, etcd) }]
+    },
+    examples: {
+      bad: [
+        etcdAffinityExample({}),
+        { ...etcdAffinityExample({}), cluster: { nodes: 3 } },
+        etcdAffinityExample({}, { replicas: 2 }),
+        { ...etcdAffinityExample({}), cluster: { nodes: 1 } },
+        { ...etcdAffinityExample({}), cluster: { nodes: 2 } },
+        { ...etcdAffinityExample({}, { replicas: 5 }), cluster: { nodes: 3 } },
+        { ...etcdAffinityExample({}, { replicas: 4 }), cluster: { nodes: 3 } },
+        { ...etcdSpreadExample({ minDomains: 2 }), cluster: { nodes: 2 } },
+      ],
+      good: [
+        etcdAffinityExample({ podAntiAffinity }),
+        etcdAffinityExample({}, { replicas: 1 }),
+        { ...etcdSpreadExample({}), cluster: { nodes: 3 } },
+      ],
+    },
+  },
+]
 
-function etcdAffinityExample(affinity: JsonObject, replicas = 3): RuleExample {
+/**
+ * Chooses the `title` field for a finding about pods that may share a node, although the workload has
+ * anti-affinity or spread constraints for nodes. Without those, the result is `{}`, and the default title
+ * stays.
+ */
+export function chooseSharedNodeTitle(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
+  const perNodePlacements = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'node')
+  if (perNodePlacements.length === 0) return {}
+  const isAnyRequired = perNodePlacements.some(({ isRequired }) => isRequired)
+  return { title: isAnyRequired ? t`Replicas may share a node` : t`Anti-affinity is only preferred` }
+}
+
+/** Returns the workload of deployed etcd if one failed node may cost its quorum, and otherwise null. */
+function findEtcdAtRiskOfNodeFailure(context: RuleContext): WorkloadWithPaths | null {
+  const etcd = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
+  if (!etcd || context.topology.store !== 'deployed-etcd') return null
+  return survivesNodeFailure(context, etcd) ? null : etcd
+}
+
+/**
+ * Any affinity of the user replaces the preferred anti-affinity of the chart. This checks whether etcd is
+ * left without any anti-affinity as a result.
+ */
+function hasLostDefaultAntiAffinity({ values }: RuleContext, etcd: WorkloadWithPaths): boolean {
+  const hasCustomAffinity = Object.keys(read.object(values, etcdAffinityPath)).length > 0
+  if (!hasCustomAffinity) return false
+  const hasAntiAffinity = readPlacementRules(etcd).some(({ kind }) => kind === 'apart')
+  return !hasAntiAffinity
+}
+
+// Builders for the examples of the rules.
+
+function schedulingExample(scheduling: JsonObject, { replicas = 3 } = {}): RuleExample {
+  return ruleExample.controlPlane({
+    backingStore: { etcd: { deploy: { enabled: true } } },
+    statefulSet: { highAvailability: { replicas }, scheduling },
+  })
+}
+
+function etcdAffinityExample(affinity: JsonObject, { replicas = 3 } = {}): RuleExample {
   return ruleExample.etcdStatefulSet({ highAvailability: { replicas }, scheduling: { affinity } })
 }
+
 function etcdSpreadExample(constraintFields: JsonObject): RuleExample {
   const constraint = {
     maxSkew: 1,
@@ -139,97 +229,3 @@ function etcdSpreadExample(constraintFields: JsonObject): RuleExample {
     scheduling: { topologySpreadConstraints: [constraint] },
   })
 }
-
-const podAffinity = {
-  preferredDuringSchedulingIgnoredDuringExecution: [
-    { weight: 1, podAffinityTerm: { labelSelector: {}, topologyKey: 'kubernetes.io/hostname' } },
-  ],
-}
-const podAntiAffinity = {
-  requiredDuringSchedulingIgnoredDuringExecution: [
-    { labelSelector: { matchLabels: { app: 'vcluster-etcd' } }, topologyKey: 'kubernetes.io/hostname' },
-  ],
-}
-
-/**
- * Returns the etcd workload if one failed node may cost its quorum, and otherwise null. `isDropped` means
- * that the user's affinity has replaced the chart's preferred anti-affinity, and has none of its own.
- */
-function findUnprotectedEtcd(
-  context: RuleContext,
-): { readonly workload: WorkloadWithPaths; readonly isDropped: boolean } | null {
-  const { topology, values } = context
-  const workload = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
-  if (!workload || topology.store !== 'deployed-etcd' || survivesNodeFailure(context, workload)) return null
-  // A placement rule of the kind `apart` is an anti-affinity term.
-  const isDropped =
-    Object.keys(read.object(values, etcdAffinityPath)).length > 0 &&
-    !readPlacementRules(workload).some(({ kind }) => kind === 'apart')
-  return { workload, isDropped }
-}
-
-export const etcdAffinityRules: readonly Rule[] = [
-  {
-    id: 'etcd-affinity-drops-default',
-    severity: 'warning',
-    skipIfAmbiguous: 'store',
-    title: 'No anti-affinity for etcd',
-    why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
-    docs,
-    check(context) {
-      const unprotectedEtcd = findUnprotectedEtcd(context)
-      if (!unprotectedEtcd?.isDropped) return []
-      return [
-        {
-          paths: [etcdAffinityPath, paths.etcdReplicas],
-          message: `${describeNodeSharing(context, unprotectedEtcd.workload)} ${t`Your affinity replaces the default anti-affinity.`}`,
-          fix: buildKeepApartFix(context, unprotectedEtcd.workload),
-        },
-      ]
-    },
-    examples: {
-      bad: [etcdAffinityExample({ podAffinity })],
-      good: [
-        etcdAffinityExample({}),
-        etcdAffinityExample({ podAntiAffinity }),
-        etcdAffinityExample({ podAffinity }, 1),
-      ],
-    },
-  },
-  {
-    id: 'etcd-antiaffinity-soft',
-    severity: 'warning',
-    skipIfAmbiguous: 'store',
-    title: 'Anti-affinity of etcd is only preferred',
-    why: 'The default anti-affinity is only preferred. If several members share a node, etcd can lose its quorum when that node fails.',
-    docs,
-    check(context) {
-      const unprotectedEtcd = findUnprotectedEtcd(context)
-      if (!unprotectedEtcd || unprotectedEtcd.isDropped) return []
-      return [
-        {
-          paths: [etcdAffinityPath],
-          message: describeNodeSharing(context, unprotectedEtcd.workload),
-          fix: buildKeepApartFix(context, unprotectedEtcd.workload),
-        },
-      ]
-    },
-    examples: {
-      bad: [
-        etcdAffinityExample({}),
-        { ...etcdAffinityExample({}), cluster: { nodes: 3 } },
-        etcdAffinityExample({}, 2),
-        { ...etcdAffinityExample({}), cluster: { nodes: 1 } },
-        { ...etcdAffinityExample({}), cluster: { nodes: 2 } },
-        { ...etcdAffinityExample({}, 5), cluster: { nodes: 3 } },
-        { ...etcdAffinityExample({}, 4), cluster: { nodes: 3 } },
-        { ...etcdSpreadExample({ minDomains: 2 }), cluster: { nodes: 2 } },
-      ],
-      good: [
-        etcdAffinityExample({ podAntiAffinity }),
-        etcdAffinityExample({}, 1),
-        { ...etcdSpreadExample({}), cluster: { nodes: 3 } },
-      ],
-    },
-  },
-]

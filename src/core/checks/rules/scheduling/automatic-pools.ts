@@ -15,48 +15,23 @@ import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/ru
 import { corednsExample } from '../dns/coredns.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import { findConfiningSetting } from './node-pools.ts'
+import type { Path } from '../../../text/json.ts'
 
 // EKS Auto Mode and GKE Autopilot create nodes themselves. These rules check what their node pools and
 // compute classes require of the pods that select them.
 
 const autoModePoolLabel = getPoolLabel('eks', { isAutoMode: true })
 const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
+const dnsSelectorPath = [...paths.coredns, 'deployment', 'nodeSelector']
 
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
 const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }
+const firstMinorWithCorednsTolerations = 21
+/** Only the predefined compute classes, such as `Balanced`, start with a capital. */
+const predefinedClassPattern = /^[A-Z]/
 
-const requiresSystemPool = ({ key, operator, values }: LabelRequirement): boolean =>
-  key === autoModePoolLabel && operator === 'In' && values.length === 1 && values[0] === 'system'
-
-function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
-  const isConfined = listNodeRequirements(workload.podSpec).every((term) => term.some(requiresSystemPool))
-  if (!isConfined || isTolerated(systemPoolTaint, read.objectList(workload.podSpec, ['tolerations'])))
-    return []
-  // CoreDNS also gets the node selector of the tenants' pods.
-  const causePath =
-    findConfiningSetting(context.values, workload.schedulingPath, requiresSystemPool) ??
-    tenantNodeSelectorPath
-  const canTolerate = workload.name !== 'CoreDNS' || context.chartMinor >= 21
-  const tolerationEdit = editList.append(
-    context,
-    [...workload.schedulingPath, 'tolerations'],
-    systemPoolToleration,
-  )
-  return [
-    {
-      paths: [causePath],
-      message: t`With EKS Auto Mode, the ${workload.podsDisplayName} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
-      ...(context.cluster.platform === null && { missingFact: 'platform' as const }),
-      ...(canTolerate && { fix: fix.toConfirm(t`Tolerate the taint`, tolerationEdit) }),
-    },
-  ]
-}
-
-const systemPool = { nodeSelector: { [autoModePoolLabel]: 'system' } }
-const eksExample = (scheduling: JsonObject): RuleExample => ({
-  ...ruleExample.statefulSet({ scheduling }),
-  cluster: { platform: 'eks' },
-})
+// Data for the examples of the rules.
+const systemPoolScheduling = { nodeSelector: { [autoModePoolLabel]: 'system' } }
 
 const systemPoolRule: Rule = {
   id: 'eks-system-pool-tainted',
@@ -75,26 +50,22 @@ const systemPoolRule: Rule = {
   },
   examples: {
     bad: [
-      eksExample(systemPool),
+      eksExample(systemPoolScheduling),
       ruleExample.etcdStatefulSet({
-        scheduling: { ...systemPool, tolerations: [{ key: 'a', operator: 'Exists' }] },
+        scheduling: { ...systemPoolScheduling, tolerations: [{ key: 'a', operator: 'Exists' }] },
       }),
-      corednsExample({ deployment: systemPool }),
+      corednsExample({ deployment: systemPoolScheduling }),
     ],
     good: [
-      eksExample({ ...systemPool, tolerations: [systemPoolToleration] }),
-      eksExample({ ...systemPool, tolerations: [{ operator: 'Exists' }] }),
+      eksExample({ ...systemPoolScheduling, tolerations: [systemPoolToleration] }),
+      eksExample({ ...systemPoolScheduling, tolerations: [{ operator: 'Exists' }] }),
       eksExample({ nodeSelector: { [autoModePoolLabel]: 'general-purpose' } }),
       eksExample({ nodeSelector: { 'eks.amazonaws.com/nodegroup': 'system' } }),
-      { ...eksExample(systemPool), cluster: { platform: 'aks' } },
-      { ...eksExample(systemPool), host: { csiDrivers: [cloudDiskDrivers.ebsAddOn] } },
+      { ...eksExample(systemPoolScheduling), cluster: { platform: 'aks' } },
+      { ...eksExample(systemPoolScheduling), host: { csiDrivers: [cloudDiskDrivers.ebsAddOn] } },
     ],
   },
 }
-
-const dnsSelectorPath = [...paths.coredns, 'deployment', 'nodeSelector']
-const computeClassExample = (name: string): RuleExample =>
-  corednsExample({ deployment: { nodeSelector: { [computeClassLabel]: name } } })
 
 const computeClassRule: Rule = {
   id: 'gke-compute-class-coredns',
@@ -105,26 +76,7 @@ const computeClassRule: Rule = {
     'https://github.com/newrelic/newrelic-prometheus-configurator/issues/472',
     'loft-sh/vcluster pkg/coredns/template.go@v0.36.1',
   ],
-  check({ values }) {
-    // The node selector of the tenants' pods wins over that of CoreDNS.
-    const path = [tenantNodeSelectorPath, dnsSelectorPath]
-      .map((selectorPath) => [...selectorPath, computeClassLabel])
-      .find((labelPath) => read.string(values, labelPath) !== '')
-    const hasOwnManifests = read.string(values, [...paths.coredns, 'overwriteManifests']) !== ''
-    if (!path || hasOwnManifests || getDnsLocation(values) !== 'pods') return []
-    const className = read.string(values, path)
-    // Only the predefined classes, such as Balanced, start with a capital. The report is not about them.
-    const isPredefined = /^[A-Z]/.test(className)
-    const isOwnSelector = path[0] === 'controlPlane'
-    return [
-      {
-        paths: [path],
-        message: t`CoreDNS selects both the compute class ${className} and kubernetes.io/os. If GKE rejects that, Service names do not resolve.`,
-        ...(isPredefined && { severity: 'info' as const }),
-        ...(isOwnSelector && { fix: fix.toConfirm(t`Remove it`, editValue.unset(path)) }),
-      },
-    ]
-  },
+  check: checkCorednsComputeClass,
   examples: {
     bad: [
       computeClassExample('vclusters'),
@@ -139,3 +91,66 @@ const computeClassRule: Rule = {
 }
 
 export const automaticPoolRules: readonly Rule[] = [systemPoolRule, computeClassRule]
+
+/** Reports a workload that can run only in the pool `system`, but does not tolerate its taint. */
+function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
+  // A node must meet all requirements of one alternative. There is always at least one alternative.
+  const alternatives = listNodeRequirements(workload.podSpec)
+  const isConfinedToPool = alternatives.every((requirements) => requirements.some(requiresSystemPool))
+  if (!isConfinedToPool) return []
+  const tolerations = read.objectList(workload.podSpec, ['tolerations'])
+  if (isTolerated(systemPoolTaint, tolerations)) return []
+
+  // CoreDNS also gets the node selector of the tenants' pods.
+  const causePath =
+    findConfiningSetting(context.values, workload.schedulingPath, requiresSystemPool) ??
+    tenantNodeSelectorPath
+  let finding: RawFinding = {
+    paths: [causePath],
+    message: t`With EKS Auto Mode, the ${workload.podsDisplayName} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
+  }
+  if (context.cluster.platform === null) finding = { ...finding, missingFact: 'platform' }
+
+  const canSetTolerations =
+    workload.name !== 'CoreDNS' || context.chartMinor >= firstMinorWithCorednsTolerations
+  if (!canSetTolerations) return [finding]
+  const tolerationsPath = [...workload.schedulingPath, 'tolerations']
+  const tolerationEdit = editList.append(context, tolerationsPath, systemPoolToleration)
+  return [{ ...finding, fix: fix.toConfirm(t`Tolerate the taint`, tolerationEdit) }]
+}
+
+function requiresSystemPool({ key, operator, values }: LabelRequirement): boolean {
+  const allowsOnlySystem = operator === 'In' && values.length === 1 && values[0] === 'system'
+  return key === autoModePoolLabel && allowsOnlySystem
+}
+
+function checkCorednsComputeClass({ values }: RuleContext): readonly RawFinding[] {
+  const tenantLabelPath = [...tenantNodeSelectorPath, computeClassLabel]
+  const corednsLabelPath = [...dnsSelectorPath, computeClassLabel]
+  // The node selector of the tenants' pods wins over that of CoreDNS.
+  const isSelectedForTenants = read.string(values, tenantLabelPath) !== ''
+  const labelPath: Path = isSelectedForTenants ? tenantLabelPath : corednsLabelPath
+  const className = read.string(values, labelPath)
+  if (className === '') return []
+  const hasCustomManifests = read.string(values, [...paths.coredns, 'overwriteManifests']) !== ''
+  if (hasCustomManifests || getDnsLocation(values) !== 'pods') return []
+
+  let finding: RawFinding = {
+    paths: [labelPath],
+    message: t`CoreDNS selects both the compute class ${className} and kubernetes.io/os. If GKE rejects that, Service names do not resolve.`,
+  }
+  // The report that this rule is based on is not about the predefined classes.
+  if (predefinedClassPattern.test(className)) finding = { ...finding, severity: 'info' }
+  if (isSelectedForTenants) return [finding]
+  return [{ ...finding, fix: fix.toConfirm(t`Remove it`, editValue.unset(labelPath)) }]
+}
+
+// Builders for the examples of the rules.
+
+function eksExample(scheduling: JsonObject): RuleExample {
+  return { ...ruleExample.statefulSet({ scheduling }), cluster: { platform: 'eks' } }
+}
+
+function computeClassExample(className: string): RuleExample {
+  return corednsExample({ deployment: { nodeSelector: { [computeClassLabel]: className } } })
+}

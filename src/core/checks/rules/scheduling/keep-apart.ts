@@ -7,63 +7,44 @@ import { type PlacementRule, readPlacementRules } from '../../../cluster/topolog
 import {
   listAffinityTerms,
   listSpreadConstraints,
+  type SpreadConstraint,
   type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import type { Labels } from '../../../cluster/topology/workloads.ts'
 import type { Edit } from '../../../config.ts'
+import type { Json } from '../../../text/json.ts'
 import { getAtPath, read } from '../../../text/values/tree.ts'
 import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
-import { survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
-import { memoizePerObject } from '../../../text/once-for.ts'
+import { cachePerWorkload, survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
 import { isNameUnknown } from '../../engine/fix-safety.ts'
 
 // This file builds the fixes that keep the pods of a workload (the control plane, etcd or CoreDNS) on
-// different nodes, so that it survives the failure of one node. `findWorstPlacement` tells how many pods are
-// `running` in the worst case, and lists the `crowded` pods, which share a node whose failure would leave too
-// few. `workload.scheduling` is the path of its scheduling settings.
+// different nodes, so that it survives the failure of one node.
 
 const hostnameKey = 'kubernetes.io/hostname'
+/** The value of the label `app` on the pods of deployed etcd. */
+const etcdAppLabel = 'vcluster-etcd'
+const firstMinorWithOneClusterPerNamespace = 25
 
 /**
- * Returns the labels with which a fix selects a workload's pods. If the release name is unknown, `release` is
- * left out from 0.25 on: a namespace can then hold only one virtual cluster, so the other labels are enough.
+ * Builds the fix that keeps a workload's pods on different nodes. The result is cached, because each affinity
+ * term may ask for it, and building it reads all terms.
  */
-export function chooseFixSelector(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
-  const { release: _, ...withoutRelease } = chartPodLabels
-  return context.chartMinor >= 25 && isNameUnknown(context) ? withoutRelease : chartPodLabels
-}
+export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
+  const edits = buildKeepApartEdits(context, workload)
+  if (hasNodeForEachReplica(context, workload)) return fix.safe(t`Require different nodes`, ...edits)
+  const isNodeCountUnknown = context.cluster.nodes === null
+  if (isNodeCountUnknown) return fix.toConfirm(t`Require different nodes`, ...edits)
 
-/** Returns the number of host nodes, or null if it is unknown or nodes are created on demand. */
-const readFixedNodeCount = ({ cluster, host }: RuleContext): number | null =>
-  hasNodesOnDemand(host) ? null : cluster.nodes
-
-/**
- * Returns the edits that put each pod on its own node. They use required anti-affinity, or for CoreDNS a
- * spread constraint, as the chart and the form do.
- */
-const buildKeepApartEdits = (context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] =>
-  workload.name === 'CoreDNS'
-    ? [buildEvenSpreadEdit(context, workload)]
-    : buildAntiAffinityEdits(context, workload)
-
-/**
- * Checks whether the workload would survive a failed node if one strict spread constraint (maxSkew 1)
- * replaced its per-node rules.
- */
-function isSpreadEnough(context: RuleContext, workload: WorkloadWithPaths): boolean {
-  const evenSpread: PlacementRule = {
-    kind: 'spread',
-    domainKind: 'node',
-    isRequired: true,
-    skew: 1,
-    minDomains: 1,
-    weight: 1,
-  }
-  const zoneRules = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'zone')
-  return findWorstPlacement(context, workload, [...zoneRules, evenSpread]).crowdedPodOrdinals.length === 0
-}
+  // There are fewer nodes than replicas. Either some pods share a node, or the user has to add nodes.
+  if (isEvenSpreadEnough(context, workload))
+    return fix.toConfirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
+  const { replicas } = workload
+  const statedFacts = { nodes: replicas }
+  return { kind: 'confirm', title: t`Plan for ${replicas} nodes`, patch: { edits, cluster: statedFacts } }
+})
 
 /**
  * Returns the edits that give a workload more replicas, keep them apart, and add a disruption budget for
@@ -75,78 +56,105 @@ export function buildScaleUpEdits(
   replicas: number,
 ): readonly Edit[] | null {
   const scaledWorkload = { ...workload, replicas }
-  const hasTooFewNodes = (readFixedNodeCount(context) ?? replicas) < replicas
-  if (hasTooFewNodes || findWorstPlacement(context, scaledWorkload).runningPodCount < replicas) return null
-  return [
-    editValue.set(workload.replicasPath, replicas),
-    ...(survivesNodeFailure(context, scaledWorkload) ? [] : buildKeepApartEdits(context, workload)),
-    ...(workload.name === 'etcd' ? buildEtcdBudgetEdits(context) : []),
-  ]
+  const statedNodeCount = context.cluster.nodes
+  const isNodeCountLimited = statedNodeCount !== null && !hasNodesOnDemand(context.host)
+  if (isNodeCountLimited && statedNodeCount < replicas) return null
+  const { runningPodCount } = findWorstPlacement(context, scaledWorkload)
+  if (runningPodCount < replicas) return null
+
+  const edits: Edit[] = [editValue.set(workload.replicasPath, replicas)]
+  if (!survivesNodeFailure(context, scaledWorkload)) edits.push(...buildKeepApartEdits(context, workload))
+  if (workload.name === 'etcd') edits.push(...buildEtcdBudgetEdits(context))
+  return edits
 }
 
 /**
- * Returns the edit that adds a disruption budget for etcd, unless the values already create one, or another
- * budget with the same name.
+ * Returns the edit that adds a PodDisruptionBudget for etcd, unless the values already create one, or another
+ * with the same name.
  */
-export const buildEtcdBudgetEdits = ({ values, release }: RuleContext): readonly Edit[] =>
-  hasHostBudget(values, 'vcluster-etcd') ||
-  listHostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
-    ? []
-    : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster-etcd'))]
+export function buildEtcdBudgetEdits({ values, release }: RuleContext): readonly Edit[] {
+  if (hasHostBudget(values, etcdAppLabel)) return []
+  const isNameTaken = listHostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
+  if (isNameTaken) return []
+  return [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest(etcdAppLabel))]
+}
 
 /**
- * Each affinity term may ask for this fix, and computing it reads all terms, so it is cached. The key is the
- * workload, which belongs to exactly one context.
+ * Returns the labels with which a fix selects a workload's pods. If the release name is unknown, `release` is
+ * left out from 0.25 on: a namespace can then hold only one virtual cluster, so the other labels are enough.
  */
-const computeFixCached = memoizePerObject(computeFix)
+export function chooseFixSelector(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
+  const { release: _, ...labelsWithoutRelease } = chartPodLabels
+  const isAloneInNamespace = context.chartMinor >= firstMinorWithOneClusterPerNamespace
+  const shouldOmitRelease = isAloneInNamespace && isNameUnknown(context)
+  return shouldOmitRelease ? labelsWithoutRelease : chartPodLabels
+}
+
+function hasNodeForEachReplica(context: RuleContext, { replicas }: WorkloadWithPaths): boolean {
+  if (hasNodesOnDemand(context.host)) return true
+  const statedNodeCount = context.cluster.nodes
+  if (statedNodeCount !== null) return statedNodeCount >= replicas
+  return countNodesAlreadyRequired(context) >= replicas
+}
+
+/** Counts the nodes that the existing required anti-affinity terms of all workloads need anyway. */
+function countNodesAlreadyRequired(context: RuleContext): number {
+  const replicaCounts = listAffinityTerms(context)
+    .filter((term) => term.kind === 'podAntiAffinity' && term.isRequired && term.topologyKey === hostnameKey)
+    .map((term) => term.workload.replicas)
+  return Math.max(0, ...replicaCounts)
+}
 
 /**
- * Builds the fix that keeps a workload's pods on different nodes. It is `safe` only if there is a node for
- * each replica.
+ * Checks whether the workload would survive a failed node if one strict spread constraint (maxSkew 1)
+ * replaced its per-node rules.
  */
-export const buildKeepApartFix = (context: RuleContext, workload: WorkloadWithPaths): Fix =>
-  computeFixCached(workload, context)
-
-function computeFix(workload: WorkloadWithPaths, context: RuleContext): Fix {
-  const { replicas } = workload
-  const nodes = readFixedNodeCount(context)
-  const edits = buildKeepApartEdits(context, workload)
-  const hasRoom = hasNodesOnDemand(context.host) || (nodes ?? countNodesAlreadyRequired(context)) >= replicas
-  if (hasRoom) return fix.safe(t`Require different nodes`, ...edits)
-  if (nodes === null) return fix.toConfirm(t`Require different nodes`, ...edits)
-  if (isSpreadEnough(context, workload))
-    return fix.toConfirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
-  return {
-    kind: 'confirm',
-    title: t`Plan for ${replicas} nodes`,
-    patch: { edits, cluster: { nodes: replicas } },
+function isEvenSpreadEnough(context: RuleContext, workload: WorkloadWithPaths): boolean {
+  const evenSpread: PlacementRule = {
+    kind: 'spread',
+    domainKind: 'node',
+    isRequired: true,
+    skew: 1,
+    minDomains: 1,
+    weight: 1,
   }
+  const zoneRules = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'zone')
+  const worstPlacement = findWorstPlacement(context, workload, [...zoneRules, evenSpread])
+  const hasTooManyPodsOnOneNode = worstPlacement.crowdedPodOrdinals.length > 0
+  return !hasTooManyPodsOnOneNode
 }
 
 /**
- * Adds required node anti-affinity, and removes the preferred term that it supersedes. All other terms stay.
+ * Returns the edits that put each pod on its own node. They use required anti-affinity, or for CoreDNS a
+ * spread constraint, as the chart and the form do.
+ */
+function buildKeepApartEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
+  if (workload.name === 'CoreDNS') return [buildEvenSpreadEdit(context, workload)]
+  return buildAntiAffinityEdits(context, workload)
+}
+
+/**
+ * Adds a required anti-affinity term for nodes, and removes the preferred term that it supersedes. All other
+ * terms stay.
  */
 function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
   const antiAffinityPath = [...workload.schedulingPath, 'affinity', 'podAntiAffinity']
   const requiredPath = [...antiAffinityPath, affinityListKeys.required]
+  const newTerm = buildOnePodPerNodeTerm(chooseFixSelector(context, workload))
+  const addEdit = editValue.set(requiredPath, [...read.list(context.values, requiredPath), newTerm])
+
   const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
-  const preferences = read.list(context.values, preferredPath)
-  const remainingPreferences = preferences.filter(
-    (item) =>
-      read.string(item, ['podAffinityTerm', 'topologyKey']) !== hostnameKey ||
-      !matchesLabelSelector(getAtPath(item, ['podAffinityTerm', 'labelSelector']), workload.podLabels),
-  )
-  const addEdit = editValue.set(requiredPath, [
-    ...read.list(context.values, requiredPath),
-    buildOnePodPerNodeTerm(chooseFixSelector(context, workload)),
-  ])
-  if (remainingPreferences.length === preferences.length) return [addEdit]
-  return [
-    addEdit,
-    remainingPreferences.length > 0
-      ? editValue.set(preferredPath, remainingPreferences)
-      : editValue.unset(preferredPath),
-  ]
+  const preferredEntries = read.list(context.values, preferredPath)
+  const keptEntries = preferredEntries.filter((entry) => !prefersPodPerNode(entry, workload))
+  if (keptEntries.length === preferredEntries.length) return [addEdit]
+  if (keptEntries.length === 0) return [addEdit, editValue.unset(preferredPath)]
+  return [addEdit, editValue.set(preferredPath, keptEntries)]
+}
+
+function prefersPodPerNode(preferredEntry: Json, workload: WorkloadWithPaths): boolean {
+  const term = getAtPath(preferredEntry, ['podAffinityTerm'])
+  if (read.string(term, ['topologyKey']) !== hostnameKey) return false
+  return matchesLabelSelector(getAtPath(term, ['labelSelector']), workload.podLabels)
 }
 
 /**
@@ -154,37 +162,23 @@ function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadWithPath
  * pods than nodes.
  */
 function buildEvenSpreadEdit(context: RuleContext, workload: WorkloadWithPaths): Edit {
-  const remainingConstraints = listSpreadConstraints(context)
-    .filter((constraint) => constraint.workload === workload)
-    .filter(
-      ({ topologyKey, whenUnsatisfiable, rawConstraint }) =>
-        topologyKey !== hostnameKey ||
-        // Kubernetes accepts only one strict constraint for a key, whatever it selects.
-        (whenUnsatisfiable !== 'DoNotSchedule' &&
-          !matchesLabelSelector(getAtPath(rawConstraint, ['labelSelector']), workload.podLabels)),
-    )
-  return editValue.set(
-    [...workload.schedulingPath, 'topologySpreadConstraints'],
-    [
-      ...remainingConstraints.map(({ rawConstraint }) => rawConstraint),
-      {
-        maxSkew: 1,
-        topologyKey: hostnameKey,
-        whenUnsatisfiable: 'DoNotSchedule',
-        labelSelector: { matchLabels: chooseFixSelector(context, workload) },
-      },
-    ],
-  )
+  const keptConstraints = listSpreadConstraints(context)
+    .filter((constraint) => constraint.workload === workload && !isReplacedByEvenSpread(constraint))
+    .map(({ rawConstraint }) => rawConstraint)
+  const evenSpread = {
+    maxSkew: 1,
+    topologyKey: hostnameKey,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels: chooseFixSelector(context, workload) },
+  }
+  const constraintsPath = [...workload.schedulingPath, 'topologySpreadConstraints']
+  return editValue.set(constraintsPath, [...keptConstraints, evenSpread])
 }
 
-/** Counts the nodes that the existing required anti-affinity terms of all workloads need anyway. */
-const countNodesAlreadyRequired = (context: RuleContext): number =>
-  Math.max(
-    0,
-    ...listAffinityTerms(context)
-      .filter(
-        ({ kind, isRequired, topologyKey }) =>
-          kind === 'podAntiAffinity' && isRequired && topologyKey === hostnameKey,
-      )
-      .map(({ workload }) => workload.replicas),
-  )
+function isReplacedByEvenSpread(constraint: SpreadConstraint): boolean {
+  if (constraint.topologyKey !== hostnameKey) return false
+  // Kubernetes accepts only one strict constraint for a key, whatever it selects.
+  if (constraint.whenUnsatisfiable === 'DoNotSchedule') return true
+  const labelSelector = getAtPath(constraint.rawConstraint, ['labelSelector'])
+  return matchesLabelSelector(labelSelector, constraint.workload.podLabels)
+}

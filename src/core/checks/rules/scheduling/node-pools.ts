@@ -19,99 +19,185 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
-// These rules check the node pools that the control plane, etcd and CoreDNS are confined to. A
-// `LabelRequirement` is one requirement on a node label, from a node selector or from node affinity.
+// These rules check the node selector and the node affinity, which confine the control plane, etcd and
+// CoreDNS to certain pools of nodes.
 
 const controlPlaneSchedulingPath = [...paths.controlPlaneStatefulSet, 'scheduling']
 const etcdSchedulingPath = [...paths.etcdStatefulSet, 'scheduling']
 
-const requiresSpotNodes = ({ key, operator, values }: LabelRequirement): boolean =>
-  operator === 'In' && values.length > 0 && values.every((value) => value === spotLabels.get(key))
+// Data for the examples of the rules.
+const systemPoolScheduling = { nodeSelector: { pool: 'system' } }
+const spotScheduling = { nodeSelector: { 'cloud.google.com/gke-spot': 'true' } }
+const karpenterSpotLabels = { 'karpenter.sh/capacity-type': 'spot' }
 
-const requiresNodePool = ({ key, operator }: LabelRequirement): boolean =>
-  (operator === 'In' || operator === 'Exists') && canNamePool(key)
+export const nodePoolRules: readonly Rule[] = [
+  {
+    id: 'etcd-outside-pool',
+    severity: 'info',
+    skipIfAmbiguous: 'store',
+    title: 'etcd is outside the node pool',
+    why: 'etcd does not inherit the node selector, affinity or tolerations of the control plane.',
+    docs: ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
+    check: checkEtcdOutsidePool,
+    examples: {
+      bad: [
+        deployedEtcdExample({ controlPlane: systemPoolScheduling, etcd: {} }),
+        deployedEtcdExample({ controlPlane: buildCapacityAffinity('In', 'on-demand'), etcd: {} }),
+      ],
+      good: [
+        deployedEtcdExample({ controlPlane: systemPoolScheduling, etcd: systemPoolScheduling }),
+        sqliteExample(systemPoolScheduling),
+        deployedEtcdExample({ controlPlane: { nodeSelector: { 'kubernetes.io/os': 'linux' } }, etcd: {} }),
+      ],
+    },
+  },
+  {
+    id: 'node-rules-conflict',
+    severity: 'warning',
+    title: 'The rules for nodes exclude each other',
+    why: 'A pod needs one node that matches its selector and its affinity. CoreDNS also gets the node selector of the tenants’ pods.',
+    docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
+    check: (context) =>
+      listWorkloadsWithPaths(context)
+        .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
+        .flatMap((workload) => [...checkConflicts(context, workload), ...checkAffinitySize(workload)]),
+    examples: {
+      bad: [
+        sqliteExample({ ...buildCapacityAffinity('NotIn', 'spot'), nodeSelector: karpenterSpotLabels }),
+        tenantPoolExample(karpenterSpotLabels, buildCapacityAffinity('NotIn', 'spot')),
+        tenantPoolExample({ team: 'a' }, { nodeSelector: { 'karpenter.sh/nodepool': 'system' } }),
+      ],
+      good: [
+        sqliteExample({
+          ...buildCapacityAffinity('In', 'spot', 'on-demand'),
+          nodeSelector: karpenterSpotLabels,
+        }),
+        tenantPoolExample({ team: 'a' }, buildCapacityAffinity('NotIn', 'spot')),
+        tenantPoolExample({ pool: 'tenants' }, systemPoolScheduling),
+        tenantPoolExample({ 'kubernetes.io/os': 'linux' }, systemPoolScheduling),
+      ],
+    },
+  },
+  {
+    id: 'store-on-spot-nodes',
+    severity: 'warning',
+    skipIfAmbiguous: 'store',
+    title: 'The backing store runs on spot nodes',
+    why: 'A cloud can reclaim several spot nodes at once, regardless of disruption budgets.',
+    docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms'],
+    check: checkStoreOnSpotNodes,
+    examples: {
+      bad: [
+        sqliteExample(spotScheduling),
+        deployedEtcdExample({ controlPlane: {}, etcd: spotScheduling }),
+        sqliteExample(buildCapacityAffinity('In', 'spot')),
+      ],
+      good: [
+        sqliteExample(systemPoolScheduling),
+        deployedEtcdExample({ controlPlane: spotScheduling, etcd: {} }),
+        sqliteExample(buildCapacityAffinity('NotIn', 'spot')),
+        { ...sqliteExample(spotScheduling), cluster: { intent: 'staging' } },
+        {
+          cluster: { intent: 'production' },
+          ...ruleExample.externalDatabase({}, { scheduling: spotScheduling }),
+        },
+      ],
+    },
+  },
+]
 
 /**
- * Returns the path of the `nodeSelector` or `affinity` below `path` that confines pods to certain nodes, such
- * as spot nodes. `matches` recognizes the requirement for those nodes. Returns null if the pods can also run
+ * Returns the path of the `nodeSelector` or `affinity` that confines pods to certain nodes, such as spot
+ * nodes. `isConfining` recognizes a requirement for those nodes. Returns null if the pods can also run
  * elsewhere.
  */
 export function findConfiningSetting(
   values: JsonObject,
-  path: Path,
-  matches: (need: LabelRequirement) => boolean,
+  schedulingPath: Path,
+  isConfining: (requirement: LabelRequirement) => boolean,
 ): Path | null {
-  const selectorPath = [...path, 'nodeSelector']
-  if (labelsToRequirements(read.object(values, selectorPath)).some(matches)) return selectorPath
-  // A node must match only one of the terms, so each of them must confine the pods.
-  const terms = listNodeRequirements({ affinity: read.object(values, [...path, 'affinity']) })
-  return terms.every((term) => term.some(matches)) ? [...path, 'affinity'] : null
+  const selectorPath = [...schedulingPath, 'nodeSelector']
+  const selectorRequirements = labelsToRequirements(read.object(values, selectorPath))
+  if (selectorRequirements.some(isConfining)) return selectorPath
+
+  // A node needs to meet only one alternative, so each of them must confine the pods. Without an affinity,
+  // there is one alternative that requires nothing.
+  const affinityPath = [...schedulingPath, 'affinity']
+  const alternatives = listNodeRequirements({ affinity: read.object(values, affinityPath) })
+  const isConfined = alternatives.every((requirements) => requirements.some(isConfining))
+  return isConfined ? affinityPath : null
 }
 
-const placementExample = (scheduling: JsonObject, etcdScheduling?: JsonObject): RuleExample => ({
-  cluster: { intent: 'production' },
-  ...ruleExample.controlPlane({
-    statefulSet: { scheduling },
-    ...(etcdScheduling && {
-      backingStore: { etcd: { deploy: { enabled: true, statefulSet: { scheduling: etcdScheduling } } } },
-    }),
-  }),
-})
-const systemPoolSelector = { nodeSelector: { pool: 'system' } }
-const spotSelector = { nodeSelector: { 'cloud.google.com/gke-spot': 'true' } }
-
-function buildCapacityAffinity(operator: string, ...values: readonly string[]): JsonObject {
-  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'karpenter.sh/capacity-type', operator, values }] }]
-  return { affinity: { nodeAffinity: { [affinityListKeys.required]: { nodeSelectorTerms } } } }
+function checkEtcdOutsidePool({ values, topology }: RuleContext): readonly RawFinding[] {
+  if (!topology.hasEtcdStatefulSet) return []
+  const controlPlanePoolPath = findConfiningSetting(values, controlPlaneSchedulingPath, requiresNodePool)
+  if (!controlPlanePoolPath) return []
+  const isEtcdInPool = findConfiningSetting(values, etcdSchedulingPath, requiresNodePool) !== null
+  if (isEtcdInPool) return []
+  const message = t`The control plane runs on selected nodes, but etcd may run on other nodes or stay Pending. Give etcd a node selector and tolerations too.`
+  return [{ paths: [[...etcdSchedulingPath, 'nodeSelector'], controlPlanePoolPath], message }]
 }
 
-const spotCapacity = { 'karpenter.sh/capacity-type': 'spot' }
-
-const tenantPoolExample = (labels: JsonObject, deployment: JsonObject): RuleExample => ({
-  overrides: setAtPath({ controlPlane: { coredns: { deployment } } }, tenantNodeSelectorPath, labels),
-})
+function requiresNodePool({ key, operator }: LabelRequirement): boolean {
+  const requiresLabel = operator === 'In' || operator === 'Exists'
+  return requiresLabel && canNamePool(key)
+}
 
 /**
- * Reports a node selector that contradicts the node affinity, or, for CoreDNS, the node selector of the
+ * Reports a node selector that contradicts the node affinity, or for CoreDNS the node selector of the
  * tenants' pods.
  */
-function checkNodeRuleConflict({ values }: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
+function checkConflicts({ values }: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
+  if (workload.name === 'CoreDNS') return checkCorednsConflicts(values, workload)
+  return hasContradictoryNodeRules(workload) ? [reportAffinityConflict(workload)] : []
+}
+
+function reportAffinityConflict(workload: WorkloadWithPaths): RawFinding {
   const selectorPath = [...workload.schedulingPath, 'nodeSelector']
   const affinityPath = [...workload.schedulingPath, 'affinity', 'nodeAffinity']
-  const isDns = workload.name === 'CoreDNS'
-  const tenantNeeds = isDns
-    ? labelsToRequirements(read.object(values, tenantNodeSelectorPath)).filter(requiresNodePool)
-    : []
-  const tenantSelectorText = t`CoreDNS also gets the tenants’ node selector, ${formatLabelSelector(tenantNeeds)}.`
-  if (hasContradictoryNodeRules(workload)) {
-    const message = t`No node can match both the selector and the affinity, so the ${workload.podsDisplayName} stay Pending.`
-    return [
-      {
-        paths: [affinityPath, selectorPath],
-        message: tenantNeeds.length > 0 ? `${tenantSelectorText} ${message}` : message,
-        severity: isDns ? 'warning' : 'error',
-        fix: fix.toConfirm(t`Remove the node affinity`, editValue.unset(affinityPath)),
-      },
-    ]
+  return {
+    paths: [affinityPath, selectorPath],
+    message: t`No node can match both the selector and the affinity, so the ${workload.podsDisplayName} stay Pending.`,
+    severity: workload.name === 'CoreDNS' ? 'warning' : 'error',
+    fix: fix.toConfirm(t`Remove the node affinity`, editValue.unset(affinityPath)),
   }
+}
+
+/** CoreDNS runs as a synced pod, so it gets the node selector of the tenants' pods in addition to its own. */
+function checkCorednsConflicts(values: JsonObject, coredns: WorkloadWithPaths): readonly RawFinding[] {
+  const tenantRequirements = readPoolRequirements(values, tenantNodeSelectorPath)
+  const hasTenantPool = tenantRequirements.length > 0
+  const tenantSelectorText = t`CoreDNS also gets the tenants’ node selector, ${formatLabelSelector(tenantRequirements)}.`
+  if (hasContradictoryNodeRules(coredns)) {
+    const finding = reportAffinityConflict(coredns)
+    if (!hasTenantPool) return [finding]
+    return [{ ...finding, message: `${tenantSelectorText} ${finding.message}` }]
+  }
+  if (!hasTenantPool) return []
+
   // With the same key, the tenants' value replaces that of CoreDNS.
-  const replacedKeys = new Set(tenantNeeds.map(({ key }) => key))
-  const corednsNeeds = labelsToRequirements(read.object(values, selectorPath)).filter(
-    (need) => requiresNodePool(need) && !replacedKeys.has(need.key),
+  const replacedKeys = new Set(tenantRequirements.map(({ key }) => key))
+  const selectorPath = [...coredns.schedulingPath, 'nodeSelector']
+  const corednsRequirements = readPoolRequirements(values, selectorPath).filter(
+    ({ key }) => !replacedKeys.has(key),
   )
-  if (tenantNeeds.length === 0 || corednsNeeds.length === 0) return []
+  if (corednsRequirements.length === 0) return []
   return [
     {
       paths: [selectorPath, tenantNodeSelectorPath],
       title: t`CoreDNS needs a node of two pools`,
-      message: `${tenantSelectorText} ${t`It stays Pending unless those nodes have ${formatLabelSelector(corednsNeeds)} too.`}`,
+      message: `${tenantSelectorText} ${t`It stays Pending unless those nodes have ${formatLabelSelector(corednsRequirements)} too.`}`,
       fix: fix.toConfirm(t`Run CoreDNS on the tenants’ nodes`, editValue.unset(selectorPath)),
     },
   ]
 }
 
-/** Reports a node affinity that the rules for nodes leave out, so that it does not seem to have passed. */
-function reportUncheckedAffinity({
+function readPoolRequirements(values: JsonObject, selectorPath: Path): readonly LabelRequirement[] {
+  return labelsToRequirements(read.object(values, selectorPath)).filter(requiresNodePool)
+}
+
+/** Reports a node affinity that is too large for us to evaluate, so that it does not seem to have passed. */
+function checkAffinitySize({
   podSpec,
   podsDisplayName,
   schedulingPath,
@@ -129,97 +215,43 @@ function reportUncheckedAffinity({
   ]
 }
 
-export const nodePoolRules: readonly Rule[] = [
-  {
-    id: 'etcd-outside-pool',
-    severity: 'info',
-    skipIfAmbiguous: 'store',
-    title: 'etcd is outside the node pool',
-    why: 'etcd does not inherit the node selector, affinity or tolerations of the control plane.',
-    docs: ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
-    check({ values, topology }) {
-      const path = findConfiningSetting(values, controlPlaneSchedulingPath, requiresNodePool)
-      if (
-        !topology.hasEtcdStatefulSet ||
-        !path ||
-        findConfiningSetting(values, etcdSchedulingPath, requiresNodePool)
-      )
-        return []
-      const message = t`The control plane runs on selected nodes, but etcd may run on other nodes or stay Pending. Give etcd a node selector and tolerations too.`
-      return [{ paths: [[...etcdSchedulingPath, 'nodeSelector'], path], message }]
-    },
-    examples: {
-      bad: [
-        placementExample(systemPoolSelector, {}),
-        placementExample(buildCapacityAffinity('In', 'on-demand'), {}),
-      ],
-      good: [
-        placementExample(systemPoolSelector, systemPoolSelector),
-        placementExample(systemPoolSelector),
-        placementExample({ nodeSelector: { 'kubernetes.io/os': 'linux' } }, {}),
-      ],
-    },
-  },
-  {
-    id: 'node-rules-conflict',
-    severity: 'warning',
-    title: 'The rules for nodes exclude each other',
-    why: 'A pod needs one node that matches its selector and its affinity. CoreDNS also gets the node selector of the tenants’ pods.',
-    docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
-    check: (context) =>
-      listWorkloadsWithPaths(context)
-        .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
-        .flatMap((workload) => [
-          ...checkNodeRuleConflict(context, workload),
-          ...reportUncheckedAffinity(workload),
-        ]),
-    examples: {
-      bad: [
-        placementExample({ ...buildCapacityAffinity('NotIn', 'spot'), nodeSelector: spotCapacity }),
-        tenantPoolExample(spotCapacity, buildCapacityAffinity('NotIn', 'spot')),
-        tenantPoolExample({ team: 'a' }, { nodeSelector: { 'karpenter.sh/nodepool': 'system' } }),
-      ],
-      good: [
-        placementExample({ ...buildCapacityAffinity('In', 'spot', 'on-demand'), nodeSelector: spotCapacity }),
-        tenantPoolExample({ team: 'a' }, buildCapacityAffinity('NotIn', 'spot')),
-        tenantPoolExample({ pool: 'tenants' }, systemPoolSelector),
-        tenantPoolExample({ 'kubernetes.io/os': 'linux' }, systemPoolSelector),
-      ],
-    },
-  },
-  {
-    id: 'store-on-spot-nodes',
-    severity: 'warning',
-    skipIfAmbiguous: 'store',
-    title: 'The backing store runs on spot nodes',
-    why: 'A cloud can reclaim several spot nodes at once, regardless of disruption budgets.',
-    docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms'],
-    check({ values, topology, cluster }) {
-      if (cluster.intent !== 'production' || topology.store.startsWith('external')) return []
-      const path = findConfiningSetting(
-        values,
-        topology.hasEtcdStatefulSet ? etcdSchedulingPath : controlPlaneSchedulingPath,
-        requiresSpotNodes,
-      )
-      const message = t`The API will be unavailable when these spot nodes are reclaimed. Use on-demand nodes in production.`
-      return path ? [{ paths: [path], message }] : []
-    },
-    examples: {
-      bad: [
-        placementExample(spotSelector),
-        placementExample({}, spotSelector),
-        placementExample(buildCapacityAffinity('In', 'spot')),
-      ],
-      good: [
-        placementExample(systemPoolSelector),
-        placementExample(spotSelector, {}),
-        placementExample(buildCapacityAffinity('NotIn', 'spot')),
-        { ...placementExample(spotSelector), cluster: { intent: 'staging' } },
-        {
-          ...placementExample(spotSelector),
-          ...ruleExample.externalDatabase({}, { scheduling: spotSelector }),
-        },
-      ],
-    },
-  },
-]
+function checkStoreOnSpotNodes({ values, topology, cluster }: RuleContext): readonly RawFinding[] {
+  if (cluster.intent !== 'production' || topology.store.startsWith('external')) return []
+  const storeSchedulingPath = topology.hasEtcdStatefulSet ? etcdSchedulingPath : controlPlaneSchedulingPath
+  const spotSettingPath = findConfiningSetting(values, storeSchedulingPath, requiresSpotNodes)
+  if (!spotSettingPath) return []
+  const message = t`The API will be unavailable when these spot nodes are reclaimed. Use on-demand nodes in production.`
+  return [{ paths: [spotSettingPath], message }]
+}
+
+function requiresSpotNodes({ key, operator, values: allowedValues }: LabelRequirement): boolean {
+  if (operator !== 'In' || allowedValues.length === 0) return false
+  const spotValue = spotLabels.get(key)
+  return allowedValues.every((value) => value === spotValue)
+}
+
+// Builders for the examples of the rules.
+
+function sqliteExample(scheduling: JsonObject): RuleExample {
+  return { cluster: { intent: 'production' }, ...ruleExample.statefulSet({ scheduling }) }
+}
+
+function deployedEtcdExample(scheduling: { controlPlane: JsonObject; etcd: JsonObject }): RuleExample {
+  return {
+    cluster: { intent: 'production' },
+    ...ruleExample.controlPlane({
+      statefulSet: { scheduling: scheduling.controlPlane },
+      backingStore: { etcd: { deploy: { enabled: true, statefulSet: { scheduling: scheduling.etcd } } } },
+    }),
+  }
+}
+
+function tenantPoolExample(tenantLabels: JsonObject, corednsScheduling: JsonObject): RuleExample {
+  const corednsOverrides = { controlPlane: { coredns: { deployment: corednsScheduling } } }
+  return { overrides: setAtPath(corednsOverrides, tenantNodeSelectorPath, tenantLabels) }
+}
+
+function buildCapacityAffinity(operator: string, ...values: readonly string[]): JsonObject {
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'karpenter.sh/capacity-type', operator, values }] }]
+  return { affinity: { nodeAffinity: { [affinityListKeys.required]: { nodeSelectorTerms } } } }
+}

@@ -12,6 +12,8 @@ import { spreadConstraintExample } from './spread.ts'
 // constraint is a duplicate.
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
+/** Matches misspellings of `DoNotSchedule`, such as `DoNotSched` or `dontSchedule`. */
+const doNotScheduleTypoPattern = /^do/i
 
 export const spreadValuesRule: Rule = {
   id: 'spread-values',
@@ -32,52 +34,6 @@ export const spreadValuesRule: Rule = {
     good: [{}, spreadConstraintExample({}), spreadConstraintExample({ minDomains: 3 })],
   },
 }
-
-/**
- * Reports the invalid fields of a constraint. `item` is the constraint as written, and its "action" is
- * `whenUnsatisfiable`.
- */
-function checkConstraint(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
-  const { rawConstraint, path, topologyKey, whenUnsatisfiable } = constraint
-  if (!isObject(rawConstraint)) return []
-  const maxSkew = read.number(rawConstraint, ['maxSkew'])
-  const hasValidAction = whenUnsatisfiable === 'DoNotSchedule' || whenUnsatisfiable === 'ScheduleAnyway'
-  const hasMisplacedMinDomains =
-    Object.hasOwn(rawConstraint, 'minDomains') && whenUnsatisfiable === 'ScheduleAnyway'
-  const faults = [
-    ...(maxSkew === null || maxSkew < 1 ? [t`maxSkew must be 1 or more`] : []),
-    ...(hasValidAction ? [] : [t`whenUnsatisfiable must be DoNotSchedule or ScheduleAnyway`]),
-    ...(topologyKey === '' ? [t`topologyKey is empty`] : []),
-    ...(hasMisplacedMinDomains ? [t`minDomains needs DoNotSchedule`] : []),
-  ]
-  if (faults.length === 0) return []
-  const intendedAction = /^do/i.test(whenUnsatisfiable) ? 'DoNotSchedule' : 'ScheduleAnyway'
-  const repairedConstraint = {
-    ...(hasMisplacedMinDomains ? unsetAtPath(rawConstraint, ['minDomains']) : rawConstraint),
-    maxSkew: maxSkew === null || maxSkew < 1 ? 1 : maxSkew,
-    whenUnsatisfiable: hasValidAction ? whenUnsatisfiable : intendedAction,
-    topologyKey: topologyKey === '' ? 'kubernetes.io/hostname' : topologyKey,
-  }
-  // The action and the topology key decide where pods may run, so a fix that guesses either needs
-  // confirmation.
-  const createFix = hasValidAction && topologyKey !== '' ? fix.safe : fix.toConfirm
-  return [
-    {
-      paths: [path],
-      message: t`Kubernetes rejects this constraint: ${faults.join('; ')}.`,
-      fix: createFix(t`Correct the constraint`, editList.replace(context, path, repairedConstraint)),
-    },
-  ]
-}
-
-const buildPerNodeConstraint = (whenUnsatisfiable: string, maxSkew = 1): JsonObject => ({
-  maxSkew,
-  topologyKey: 'kubernetes.io/hostname',
-  whenUnsatisfiable,
-  labelSelector: { matchLabels: { app: 'vcluster' } },
-})
-const constraintsExample = (...topologySpreadConstraints: readonly JsonObject[]): RuleExample =>
-  ruleExample.statefulSet({ scheduling: { topologySpreadConstraints } })
 
 export const spreadDuplicateRule: Rule = {
   id: 'spread-duplicate',
@@ -107,4 +63,62 @@ export const spreadDuplicateRule: Rule = {
       {},
     ],
   },
+}
+
+/** Reports the invalid fields of a constraint in one finding, whose fix corrects them all. */
+function checkConstraint(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
+  const { rawConstraint, path, topologyKey, whenUnsatisfiable } = constraint
+  if (!isObject(rawConstraint)) return []
+  const maxSkew = read.number(rawConstraint, ['maxSkew'])
+  const hasValidSkew = maxSkew !== null && maxSkew >= 1
+  const hasValidWhenUnsatisfiable =
+    whenUnsatisfiable === 'DoNotSchedule' || whenUnsatisfiable === 'ScheduleAnyway'
+  const hasTopologyKey = topologyKey !== ''
+  const hasMisplacedMinDomains =
+    Object.hasOwn(rawConstraint, 'minDomains') && whenUnsatisfiable === 'ScheduleAnyway'
+
+  const faults: string[] = []
+  if (!hasValidSkew) faults.push(t`maxSkew must be 1 or more`)
+  if (!hasValidWhenUnsatisfiable) faults.push(t`whenUnsatisfiable must be DoNotSchedule or ScheduleAnyway`)
+  if (!hasTopologyKey) faults.push(t`topologyKey is empty`)
+  if (hasMisplacedMinDomains) faults.push(t`minDomains needs DoNotSchedule`)
+  if (faults.length === 0) return []
+
+  const keptFields = hasMisplacedMinDomains ? unsetAtPath(rawConstraint, ['minDomains']) : rawConstraint
+  const repairedConstraint = {
+    ...keptFields,
+    maxSkew: hasValidSkew ? maxSkew : 1,
+    whenUnsatisfiable: hasValidWhenUnsatisfiable
+      ? whenUnsatisfiable
+      : guessWhenUnsatisfiable(whenUnsatisfiable),
+    topologyKey: hasTopologyKey ? topologyKey : 'kubernetes.io/hostname',
+  }
+  // These two fields decide where pods may run, so a fix that guesses either needs confirmation.
+  const createFix = hasValidWhenUnsatisfiable && hasTopologyKey ? fix.safe : fix.toConfirm
+  return [
+    {
+      paths: [path],
+      message: t`Kubernetes rejects this constraint: ${faults.join('; ')}.`,
+      fix: createFix(t`Correct the constraint`, editList.replace(context, path, repairedConstraint)),
+    },
+  ]
+}
+
+function guessWhenUnsatisfiable(invalidValue: string): string {
+  return doNotScheduleTypoPattern.test(invalidValue) ? 'DoNotSchedule' : 'ScheduleAnyway'
+}
+
+// Builders for the examples of the rules.
+
+function constraintsExample(...topologySpreadConstraints: readonly JsonObject[]): RuleExample {
+  return ruleExample.statefulSet({ scheduling: { topologySpreadConstraints } })
+}
+
+function buildPerNodeConstraint(whenUnsatisfiable: string, maxSkew = 1): JsonObject {
+  return {
+    maxSkew,
+    topologyKey: 'kubernetes.io/hostname',
+    whenUnsatisfiable,
+    labelSelector: { matchLabels: { app: 'vcluster' } },
+  }
 }

@@ -15,78 +15,46 @@ import { matchHostNodes, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 import { memoizePerObject } from '../../../text/once-for.ts'
 
-// This file tells the rules how badly the scheduler may place the pods of a workload (the control plane, etcd
-// or CoreDNS): how many may share a node, and how many stay Pending. It uses the same model of the host
-// cluster as the diagram in the web page. In a placement, the `crowded` pods share a node whose failure would
-// leave too few.
+// This file tells how badly the scheduler may place the pods of a workload (the control plane, etcd or
+// CoreDNS): how many may share a node, and how many stay Pending. It simulates the host cluster in the same
+// way as the diagram in the web page. A node is called fitting if it can run the workload.
 
 /**
- * Wraps a function so that it runs once for each workload of a context. Rules ask again for each of its
- * constraints.
- */
-export function cachePerWorkload<Result>(
-  compute: (context: RuleContext, workload: WorkloadWithPaths) => Result,
-): typeof compute {
-  const getContextCache = memoizePerObject((context: RuleContext) =>
-    memoizePerObject((workload: WorkloadWithPaths) => compute(context, workload)),
-  )
-  return (context, workload) => getContextCache(context)(workload)
-}
-
-/** Lists the nodes of the modelled host cluster that can run a workload. */
-const listModelledNodes = cachePerWorkload((context, workload): readonly SchedulableNode[] => {
-  const clusterFacts = { cluster: context.cluster, host: context.host ?? null }
-  const modelledHost = modelHostCluster(clusterFacts, [...listWorkloadsWithPaths(context), workload])
-  const { allowedNodeNames } = findAllowedNodes(clusterFacts, modelledHost, workload)
-  // Without a set of names, every node is allowed.
-  return modelledHost.nodes.filter(({ name }) => allowedNodeNames?.has(name) ?? true)
-})
-
-/**
- * Counts the nodes that can run a workload. Returns null if their number is unknown, or nodes are created on
- * demand.
- */
-export const countFittingNodes = cachePerWorkload((context, workload): number | null => {
-  if (hasContradictoryNodeRules(workload)) return 0
-  const count =
-    matchHostNodes(context, workload)?.fitting.length ??
-    (hasNodesOnDemand(context.host) ? null : context.cluster.nodes)
-  // Pods that are pinned to a node can use at most that one.
-  return findPinnedNodeName(workload) === null ? count : Math.min(count ?? 1, 1)
-})
-
-/**
- * Finds the most crowded placement of a workload's pods that its strict rules allow. To try out a fix, pass a
- * `workload` with other replicas, or other `rules`.
+ * Puts a workload's pods on as few nodes as its required anti-affinity and spread constraints allow. To try
+ * out a fix, pass a copy of the workload with other replicas, or other `placementRules`.
  */
 export function findWorstPlacement(
   context: RuleContext,
   workload: WorkloadWithPaths,
-  rules = readPlacementRules(workload),
+  placementRules = readPlacementRules(workload),
 ): WorkloadPacking {
-  const { name, replicas } = workload
-  const holdsData =
-    name === 'etcd' || (name === 'control plane' && context.topology.store === 'embedded-etcd')
-  return packWorkloadTightly(
-    { replicaCount: capSimulatedReplicas(replicas), placementRules: rules, storesClusterData: holdsData },
-    listModelledNodes(context, workload),
-  )
+  const runsEmbeddedEtcd = workload.name === 'control plane' && context.topology.store === 'embedded-etcd'
+  const storesClusterData = workload.name === 'etcd' || runsEmbeddedEtcd
+  // The simulation places only a limited number of pods.
+  const replicaCount = capSimulatedReplicas(workload.replicas)
+  const nodes = listSimulatedFittingNodes(context, workload)
+  return packWorkloadTightly({ replicaCount, placementRules, storesClusterData }, nodes)
 }
 
 /**
- * Checks whether strict placement rules guarantee that enough pods survive the failure of any one node. A
- * single replica always passes, because there is nothing to spread.
+ * Checks whether enough pods survive the failure of any one node, even in the worst placement. A single
+ * replica always passes, because there is nothing to spread.
  */
-export const survivesNodeFailure = (context: RuleContext, workload: WorkloadWithPaths): boolean =>
-  workload.replicas <= 1 || findWorstPlacement(context, workload).crowdedPodOrdinals.length === 0
+export function survivesNodeFailure(context: RuleContext, workload: WorkloadWithPaths): boolean {
+  if (workload.replicas <= 1) return true
+  const podsOnCriticalNode = findWorstPlacement(context, workload).crowdedPodOrdinals
+  return podsOnCriticalNode.length === 0
+}
 
 /** Says how many of the workload's pods share a node in the worst placement. */
 export function describeNodeSharing(context: RuleContext, workload: WorkloadWithPaths): string {
   const { replicas, podsDisplayName } = workload
-  const { maxPodsOnOneNode: podsOnOneNode } = findWorstPlacement(context, workload)
-  if (podsOnOneNode < capSimulatedReplicas(replicas))
-    return t`${podsOnOneNode} of the ${replicas} ${podsDisplayName} may run on one node, and fail together.`
-  if (listModelledNodes(context, workload).length === 1)
+  const { maxPodsOnOneNode } = findWorstPlacement(context, workload)
+  const mayAllShareNode = maxPodsOnOneNode >= capSimulatedReplicas(replicas)
+  if (!mayAllShareNode)
+    return t`${maxPodsOnOneNode} of the ${replicas} ${podsDisplayName} may run on one node, and fail together.`
+  const hasSingleNode = listSimulatedFittingNodes(context, workload).length === 1
+  if (hasSingleNode)
     return replicas === 2
       ? t`Both ${podsDisplayName} share the only node.`
       : t`All ${replicas} ${podsDisplayName} share the only node.`
@@ -96,24 +64,61 @@ export function describeNodeSharing(context: RuleContext, workload: WorkloadWith
 }
 
 /**
- * Pending pods are an error only if the API does not start without them: it needs one control-plane pod, and
- * a quorum of etcd.
+ * Returns the severity of a finding about Pending pods. They are an error only if the API does not start
+ * without them: it needs one control-plane pod, and a quorum of etcd.
  */
 export const ratePendingPods = memoizePerObject((context: RuleContext): Severity => {
-  const isDown = listWorkloadsWithPaths(context).some(
-    (workload) =>
-      workload.name !== 'CoreDNS' &&
-      workload.replicas > 0 &&
-      findWorstPlacement(context, workload).hasTooFewPods,
-  )
-  return isDown ? 'error' : 'warning'
+  const isApiDown = listWorkloadsWithPaths(context)
+    .filter((workload) => workload.name !== 'CoreDNS' && workload.replicas > 0)
+    .some((workload) => findWorstPlacement(context, workload).hasTooFewPods)
+  return isApiDown ? 'error' : 'warning'
 })
 
 /**
- * Counts the zones that can run a workload, at most one per usable node. Returns 0 if there are no zones, or
- * their number is unknown.
+ * Counts the nodes that can run a workload. Returns null if their number is unknown, or nodes are created on
+ * demand.
+ */
+export const countFittingNodes = cachePerWorkload((context, workload): number | null => {
+  if (hasContradictoryNodeRules(workload)) return 0
+  const statedNodeCount = hasNodesOnDemand(context.host) ? null : context.cluster.nodes
+  const fittingHostNodes = matchHostNodes(context, workload)?.fitting
+  const nodeCount = fittingHostNodes ? fittingHostNodes.length : statedNodeCount
+
+  const isPinnedToOneNode = findPinnedNodeName(workload) !== null
+  if (!isPinnedToOneNode) return nodeCount
+  return nodeCount === 0 ? 0 : 1
+})
+
+/**
+ * Counts the zones that can run a workload, at most one for each fitting node. Returns 0 if there are no
+ * zones, or their number is unknown.
  */
 export function countFittingZones(context: RuleContext, workload: WorkloadWithPaths): number {
-  const zones = listFittingZones(context, workload)?.length ?? context.cluster.zones ?? 0
-  return Math.min(zones, countFittingNodes(context, workload) ?? zones)
+  const statedZoneCount = context.cluster.zones ?? 0
+  const zoneCount = listFittingZones(context, workload)?.length ?? statedZoneCount
+  const nodeCount = countFittingNodes(context, workload)
+  return nodeCount === null ? zoneCount : Math.min(zoneCount, nodeCount)
+}
+
+const listSimulatedFittingNodes = cachePerWorkload((context, workload): readonly SchedulableNode[] => {
+  const clusterFacts = { cluster: context.cluster, host: context.host ?? null }
+  // The workload may be a copy with more replicas, and the size of the simulated cluster depends on those.
+  const workloadsToHold = [...listWorkloadsWithPaths(context), workload]
+  const simulatedHost = modelHostCluster(clusterFacts, workloadsToHold)
+  const { allowedNodeNames } = findAllowedNodes(clusterFacts, simulatedHost, workload)
+  // Without a set of names, every node fits.
+  return simulatedHost.nodes.filter(({ name }) => allowedNodeNames?.has(name) ?? true)
+})
+
+/**
+ * Wraps a function so that it runs only once for each pair of a context and a workload. A workload can have
+ * many constraints, and the check of each one needs the same result.
+ */
+export function cachePerWorkload<Result>(
+  compute: (context: RuleContext, workload: WorkloadWithPaths) => Result,
+): typeof compute {
+  const getContextCache = memoizePerObject((context: RuleContext) =>
+    memoizePerObject((workload: WorkloadWithPaths) => compute(context, workload)),
+  )
+  return (context, workload) => getContextCache(context)(workload)
 }

@@ -4,7 +4,8 @@ import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { JsonObject } from '../../../text/json.ts'
 
 // Some pod fields are behind feature gates that are off by default, and the API server of the host cluster
 // then drops them without an error. This rule reports such fields in the volumes and containers that the
@@ -28,71 +29,39 @@ const containerListPaths: readonly Path[] = ['initContainers', 'sidecarContainer
  */
 interface GatedField {
   /** The paths of the lists whose items can have the field `key`. */
-  readonly lists: readonly Path[]
+  readonly listPaths: readonly Path[]
   readonly key: string
-  readonly isGated: (item: Json) => boolean
+  readonly isUsedByItem: (item: Json) => boolean
   /**
-   * The Kubernetes minor versions in which the field is ignored: 31 for 1.31. Earlier ones reject it or do
-   * not know it.
+   * The first Kubernetes minor version that ignores the field, such as 34 for 1.34. Earlier ones reject it or
+   * do not know it. Null if all versions up to the last one ignore it.
    */
-  readonly from: number
-  readonly to: number
-  readonly message: (name: string) => string
+  readonly firstIgnoringMinor: number | null
+  readonly lastIgnoringMinor: number
+  readonly describeEffect: (itemName: string) => string
 }
-
-/** As `from`, this means that the field is ignored in every version up to `to`. */
-const oldestVersion = 0
 
 const gatedFields: readonly GatedField[] = [
   {
-    lists: volumeListPaths,
+    listPaths: volumeListPaths,
     key: 'image',
-    isGated: (item) => Object.keys(read.object(item, ['image'])).length > 0,
-    from: oldestVersion,
-    to: 34,
-    message: (name) =>
+    isUsedByItem: (volume) => Object.keys(read.object(volume, ['image'])).length > 0,
+    firstIgnoringMinor: null,
+    lastIgnoringMinor: 34,
+    describeEffect: (name) =>
       t`Kubernetes before 1.35 ignores the volume "${name}" and its mounts, because image volumes are off by default.`,
   },
   {
-    lists: containerListPaths,
+    listPaths: containerListPaths,
     key: 'restartPolicy',
-    isGated: (item) => !['', 'Always'].includes(read.string(item, ['restartPolicy'])),
-    from: 34,
-    to: 34,
-    message: (name) => t`Kubernetes 1.34 ignores the restart policy of "${name}" by default.`,
+    isUsedByItem: (container) => !['', 'Always'].includes(read.string(container, ['restartPolicy'])),
+    firstIgnoringMinor: 34,
+    lastIgnoringMinor: 34,
+    describeEffect: (name) => t`Kubernetes 1.34 ignores the restart policy of "${name}" by default.`,
   },
 ]
 
-/**
- * Finds the gated fields in use. If the Kubernetes version is unknown, only those count that all older
- * versions ignore.
- */
-function findIgnoredFields({ values, cluster }: RuleContext) {
-  const hostMinor = parseMinorNumber(cluster.kubeVersion)
-  const ignoredFields: { readonly path: Path; readonly message: string }[] = []
-  for (const { lists, key, isGated, from, to, message } of gatedFields) {
-    const isIgnored = hostMinor === null ? from === oldestVersion : hostMinor >= from && hostMinor <= to
-    if (!isIgnored) continue
-    for (const listPath of lists) {
-      for (const [index, item] of read.list(values, listPath).entries()) {
-        if (!isGated(item)) continue
-        ignoredFields.push({
-          path: [...listPath, String(index), key],
-          message: message(read.string(item, ['name'])),
-        })
-      }
-    }
-  }
-  return ignoredFields
-}
-
-const statefulSetExample = (
-  statefulSet: NonNullable<RuleExample['overrides']>,
-  kubeVersion: string,
-): RuleExample => ({
-  ...ruleExample.statefulSet(statefulSet),
-  cluster: { kubeVersion },
-})
+// Data for the examples of the rule.
 const imageVolumeSettings = {
   persistence: { addVolumes: [{ name: 'tools', image: { reference: 'registry.example.com/tools:1' } }] },
 }
@@ -106,12 +75,12 @@ export const disabledFieldsRule: Rule = {
   title: 'The host cluster ignores a setting',
   why: 'The feature is off by default in this Kubernetes version, so the API server removes the field without an error. Its feature gate can enable it.',
   docs: ['https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/'],
-  check: (context) =>
-    findIgnoredFields(context).map(({ path, message }) => ({
-      paths: [path],
-      message,
-      missingFact: 'kubeVersion',
-    })),
+  check({ values, cluster }: RuleContext) {
+    const kubeMinor = parseMinorNumber(cluster.kubeVersion)
+    return gatedFields
+      .filter((field) => mayBeIgnored(field, kubeMinor))
+      .flatMap((field) => reportFieldUses(field, values))
+  },
   examples: {
     bad: [
       statefulSetExample(imageVolumeSettings, '1.34.3'),
@@ -124,4 +93,33 @@ export const disabledFieldsRule: Rule = {
       statefulSetExample(restartPolicySettings, '1.35'),
     ],
   },
+}
+
+function mayBeIgnored(
+  { firstIgnoringMinor, lastIgnoringMinor }: GatedField,
+  kubeMinor: number | null,
+): boolean {
+  // If the version is unknown, a field that only a narrow range of versions ignores is not reported.
+  if (kubeMinor === null) return firstIgnoringMinor === null
+  if (firstIgnoringMinor !== null && kubeMinor < firstIgnoringMinor) return false
+  return kubeMinor <= lastIgnoringMinor
+}
+
+function reportFieldUses(field: GatedField, values: JsonObject): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const listPath of field.listPaths) {
+    for (const [index, item] of read.list(values, listPath).entries()) {
+      if (!field.isUsedByItem(item)) continue
+      findings.push({
+        paths: [[...listPath, String(index), field.key]],
+        message: field.describeEffect(read.string(item, ['name'])),
+        missingFact: 'kubeVersion',
+      })
+    }
+  }
+  return findings
+}
+
+function statefulSetExample(statefulSet: JsonObject, kubeVersion: string): RuleExample {
+  return { ...ruleExample.statefulSet(statefulSet), cluster: { kubeVersion } }
 }

@@ -1,16 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
-import type { JsonObject } from '../../../text/json.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // vCluster 0.20 changed the format of the values completely. This rule recognizes settings in the older
 // format.
 
 /** Top-level keys that exist only in charts before 0.20. */
-const legacyTopLevelKeys = [
+const legacyTopLevelPaths = [
   'vcluster',
   'syncer',
   'storage',
@@ -37,7 +37,7 @@ const legacyTopLevelKeys = [
  * These old settings are in sections that current charts still have. Today they have another name or value,
  * or no equivalent, so moving them is not enough.
  */
-const legacyNestedKeys = [
+const legacyNestedPaths = [
   'rbac.clusterRole.create',
   'rbac.role.create',
   'rbac.role.excludedApiResources',
@@ -58,15 +58,7 @@ const legacyNestedKeys = [
   'telemetry.disabled',
 ].map(splitDottedPath)
 
-const keysOfBothFormats = new Set(['plugin', 'pro', 'rbac', 'serviceCIDR', 'sync', 'telemetry'])
-
-/**
- * Checks whether the whole file is in the old format, which means that it has no setting that only current
- * charts know.
- */
-const isLegacyFile = (overrides: JsonObject, catalog: Catalog): boolean =>
-  !Object.keys(overrides).some((key) => supportsSetting(catalog, [key]) && !keysOfBothFormats.has(key)) &&
-  !['toHost', 'fromHost'].some((key) => getAtPath(overrides, ['sync', key]) !== undefined)
+const topLevelKeysOfBothFormats = new Set(['plugin', 'pro', 'rbac', 'serviceCIDR', 'sync', 'telemetry'])
 
 export const legacyValuesFormatRule: Rule = {
   id: 'legacy-values-format',
@@ -76,31 +68,7 @@ export const legacyValuesFormatRule: Rule = {
   title: 'Outdated values format',
   why: 'Charts since 0.20 cannot read this file. The vCluster CLI 0.30 converts it, with "vcluster convert config --distro=DISTRO".',
   docs: ['loft-sh/vcluster config/legacyconfig@v0.24.2'],
-  check({ overrides, catalog, schemaRejections }) {
-    const isWholeFileLegacy = isLegacyFile(overrides, catalog)
-    // Each key is named up to its first part that the chart does not know: `sync.nodes` for
-    // `sync.nodes.syncAllNodes`.
-    const legacyKeys = [...legacyTopLevelKeys, ...(isWholeFileLegacy ? legacyNestedKeys : [])]
-      .filter((path) => getAtPath(overrides, path) !== undefined)
-      .flatMap((path) => {
-        const firstUnknownIndex = path.findIndex(
-          (_, index) => !supportsSetting(catalog, path.slice(0, index + 1)),
-        )
-        return firstUnknownIndex < 0 ? [] : [path.slice(0, firstUnknownIndex + 1).join('.')]
-      })
-    if (legacyKeys.length === 0) return []
-    const names = [...new Set(legacyKeys)]
-    const message = isWholeFileLegacy
-      ? t`Settings in the format before 0.20: ${names.join(', ')}. Convert the whole file with "vcluster-wizard convert", or import it.`
-      : t`Settings in the format before 0.20: ${names.join(', ')}. Replace them with current ones.`
-    // Converting the file resolves all schema errors, so this finding covers them too. A single old key may
-    // just be a mistake in a current file.
-    const rejectedPaths =
-      isWholeFileLegacy && names.length > 1
-        ? schemaRejections.flatMap(({ path }) => (path?.length ? [path] : []))
-        : []
-    return [{ paths: [...names.map(splitDottedPath), ...rejectedPaths], message }]
-  },
+  check: checkLegacySettings,
   examples: {
     bad: [
       { overrides: { syncer: { extraArgs: ['--tls-san=a.example.com'] } } },
@@ -109,4 +77,63 @@ export const legacyValuesFormatRule: Rule = {
     ],
     good: [ruleExample.controlPlane({ proxy: { extraSANs: ['a.example.com'] } })],
   },
+}
+
+function checkLegacySettings({ overrides, catalog, schemaRejections }: RuleContext): readonly RawFinding[] {
+  const isWholeFileLegacy = !hasCurrentFormatSetting(overrides, catalog)
+  const candidatePaths = isWholeFileLegacy
+    ? [...legacyTopLevelPaths, ...legacyNestedPaths]
+    : legacyTopLevelPaths
+  const dottedPaths = listUnknownDottedPaths(candidatePaths, overrides, catalog)
+  if (dottedPaths.length === 0) return []
+
+  const settingNames = dottedPaths.join(', ')
+  const message = isWholeFileLegacy
+    ? t`Settings in the format before 0.20: ${settingNames}. Convert the whole file with "vcluster-wizard convert", or import it.`
+    : t`Settings in the format before 0.20: ${settingNames}. Replace them with current ones.`
+  const findingPaths = dottedPaths.map(splitDottedPath)
+
+  // Converting the file resolves all schema errors, so this finding covers them too. A single old key may
+  // just be a mistake in a current file.
+  const needsConversion = isWholeFileLegacy && dottedPaths.length > 1
+  if (needsConversion) {
+    for (const { path = [] } of schemaRejections) {
+      if (path.length > 0) findingPaths.push(path)
+    }
+  }
+  return [{ paths: findingPaths, message }]
+}
+
+/** Checks whether the file has a setting that only charts from 0.20 on know. */
+function hasCurrentFormatSetting(overrides: JsonObject, catalog: Catalog): boolean {
+  const isCurrentOnlyKey = (key: string): boolean =>
+    supportsSetting(catalog, [key]) && !topLevelKeysOfBothFormats.has(key)
+  if (Object.keys(overrides).some(isCurrentOnlyKey)) return true
+  return ['toHost', 'fromHost'].some((direction) => getAtPath(overrides, ['sync', direction]) !== undefined)
+}
+
+/**
+ * Lists the candidates that are set although the chart does not know them, without duplicates. Each is cut
+ * after its first unknown key: `sync.nodes.syncAllNodes` becomes `sync.nodes`.
+ */
+function listUnknownDottedPaths(
+  candidatePaths: readonly Path[],
+  overrides: JsonObject,
+  catalog: Catalog,
+): readonly string[] {
+  const dottedPaths = new Set<string>()
+  for (const path of candidatePaths) {
+    if (getAtPath(overrides, path) === undefined) continue
+    const unknownPrefix = findShortestUnknownPrefix(path, catalog)
+    if (unknownPrefix) dottedPaths.add(unknownPrefix.join('.'))
+  }
+  return [...dottedPaths]
+}
+
+function findShortestUnknownPrefix(path: Path, catalog: Catalog): Path | null {
+  for (let length = 1; length <= path.length; length++) {
+    const prefix = path.slice(0, length)
+    if (!supportsSetting(catalog, prefix)) return prefix
+  }
+  return null
 }

@@ -3,39 +3,33 @@ import { usesFips } from '../../../cluster/topology/fips.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type FeatureInUse, listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import type { ProFeature } from '../../../chart/facts/pro-features.ts'
+import { groupItems } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { installerTraitsById } from '../../../tool-names.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { buildSqliteFix } from '../host-cluster/without-host.ts'
 
-// Some features of vCluster ("pro features") need the pro image and a licence from vCluster Platform. These
-// rules report such features if either is missing. A feature `isRejected` if the open-source image does not
-// support it. `cluster.licence` is null if the user has not stated one.
+// Some features of vCluster, called pro features, need the pro image and a licence from vCluster Platform.
+// These rules report such features if either is missing.
 
 const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
-
-const formatFeatureNames = (features: readonly ProFeature[]): string =>
-  [...new Set(features.map(({ name }) => translate(name)))].join(', ')
-
-const embeddedEtcd = { backingStore: { etcd: { embedded: { enabled: true } } } }
-const ossImage = { image: { repository: 'loft-sh/vcluster-oss' } }
-const embeddedDnsExample = (exampleFields: RuleExample = {}): RuleExample => ({
-  ...ruleExample.controlPlane({ coredns: { embedded: true } }),
-  ...exampleFields,
-})
-
 const platformKeyPaths = ['platform', 'external.platform'].map((path) =>
   splitDottedPath(`${path}.apiKey.secretName`),
 )
+const firstMinorWithGatewayApi = 35
+const highlyAvailableEtcdReplicas = 3
 
-/** Checks whether the virtual cluster is connected to vCluster Platform, which includes the free tier. */
-export const isConnectedToPlatform = ({
-  hasVclusterPlatform,
-  values,
-}: Pick<RuleContext, 'hasVclusterPlatform' | 'values'>): boolean =>
-  hasVclusterPlatform === true || platformKeyPaths.some((path) => read.string(values, path) !== '')
+/**
+ * The free alternative to these features is a command that stops or removes the control plane. Features are
+ * identified by their English names.
+ */
+const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
+
+// Data for the examples of the rules.
+const embeddedEtcd = { backingStore: { etcd: { embedded: { enabled: true } } } }
+const ossImage = { image: { repository: 'loft-sh/vcluster-oss' } }
 
 export const licenceRules: readonly Rule[] = [
   {
@@ -44,22 +38,7 @@ export const licenceRules: readonly Rule[] = [
     title: 'Not supported by the open-source image',
     why: 'It lacks these features. It ignores an integration, and exits at startup with any of the others.',
     docs: ['loft-sh/vcluster pkg/pro@v0.36.1'],
-    check(context) {
-      if (!read.string(context.values, repositoryPath).endsWith('vcluster-oss')) return []
-      const features = listEnabledProFeatures(context).filter(({ isRejected }) => isRejected)
-      if (features.length === 0) return []
-      // pkg/integrations/integrations.go@v0.36.1 registers only the metrics server.
-      const message = features.every(({ path }) => path[0] === 'integrations')
-        ? t`Has no effect with the image vcluster-oss: ${formatFeatureNames(features)}.`
-        : t`Not supported by the image vcluster-oss: ${formatFeatureNames(features)}.`
-      return [
-        {
-          paths: [repositoryPath, ...features.map(({ path }) => path)],
-          message,
-          fix: fix.toConfirm(t`Use the pro image`, editValue.unset(repositoryPath)),
-        },
-      ]
-    },
+    check: checkOpenSourceImage,
     examples: {
       bad: [
         ruleExample.controlPlane({ ...embeddedEtcd, statefulSet: ossImage }),
@@ -78,38 +57,7 @@ export const licenceRules: readonly Rule[] = [
       'loft-sh/vcluster config/config.go@v0.36.1 (IsProFeatureEnabled)',
       'loft-sh/vcluster-docs troubleshoot/pro-feature-license-error.mdx',
     ],
-    check(context) {
-      const statedLicence = context.cluster.licence
-      if (statedLicence === 'paid' || read.string(context.values, repositoryPath).endsWith('vcluster-oss'))
-        return []
-      const hasFreeTier =
-        statedLicence === 'free' || (statedLicence === null && isConnectedToPlatform(context))
-      // A feature that the running virtual cluster already uses must have a licence, so it is not reported.
-      const runningFeatures =
-        statedLicence === null && context.runningCluster ? listEnabledProFeatures(context.runningCluster) : []
-      const features = listEnabledProFeatures(context).filter(
-        ({ tier, name }) =>
-          (!hasFreeTier || tier !== 'free') &&
-          !runningFeatures.some((runningFeature) => runningFeature.name === name),
-      )
-      return [...new Set(features.map(({ name }) => name))].flatMap((name) => {
-        const [feature, ...otherUses] = features.filter((candidate) => candidate.name === name)
-        if (!feature) return []
-        const suggestedFix =
-          context.runningCluster || usesFips(context.values)
-            ? undefined
-            : buildFreeAlternativeFix(context, feature)
-        return [
-          {
-            paths: [feature.path, ...otherUses.map(({ path }) => path)],
-            message: describeLicenceNeed(context, feature),
-            ...(statedLicence === null && { missingFact: 'licence' as const }),
-            ...(statedLicence === 'none' && feature.isRejected && { severity: 'error' as const }),
-            ...(suggestedFix && { fix: suggestedFix }),
-          },
-        ]
-      })
-    },
+    check: checkLicence,
     examples: {
       bad: [
         embeddedDnsExample(),
@@ -157,28 +105,82 @@ export const licenceRules: readonly Rule[] = [
   },
 ]
 
-const isBackingStore = ({ path }: FeatureInUse): boolean => path[1] === 'backingStore'
+/** Checks whether the virtual cluster is connected to vCluster Platform, which includes the free tier. */
+export function isConnectedToPlatform(context: Pick<RuleContext, 'hasVclusterPlatform' | 'values'>): boolean {
+  if (context.hasVclusterPlatform === true) return true
+  return platformKeyPaths.some((path) => read.string(context.values, path) !== '')
+}
 
-/** The free alternative to these features is a command that stops or removes the control plane. */
-const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
+function usesOpenSourceImage({ values }: RuleContext): boolean {
+  return read.string(values, repositoryPath).endsWith('vcluster-oss')
+}
 
-/** Names an alternative that needs no licence and works for this installation; empty if there is none. */
-function describeFreeAlternative(
-  { chartMinor, cluster, deploymentMode }: RuleContext,
-  feature: FeatureInUse,
-): string {
-  if (feature.path.join('.') === 'sync.toHost.customResources' && chartMinor >= 35)
-    return t`Gateway API routes synced with sync.toHost.gatewayApi need none.`
-  // Deployed etcd needs a host cluster.
-  if (deploymentMode && isBackingStore(feature))
-    return t`SQLite needs none, but allows only one control-plane machine.`
-  const advice = translate(feature.freeAlternative ?? '')
-  if (!featuresReplacedByCommand.has(feature.name)) return advice
-  // The vCluster CLI neither pauses nor deletes a Standalone machine.
-  if (deploymentMode === 'standalone') return ''
-  const toolId = cluster.previous?.installer?.tool ?? cluster.tool
-  if (!toolId || !installerTraitsById[toolId].isGitOps) return advice
-  return `${advice} ${t`Stop ${installerTraitsById[toolId].title} from syncing this release first, or it may undo that.`}`
+function checkOpenSourceImage(context: RuleContext): readonly RawFinding[] {
+  if (!usesOpenSourceImage(context)) return []
+  const proImageFeatures = listEnabledProFeatures(context).filter((feature) => feature.isRejected)
+  if (proImageFeatures.length === 0) return []
+
+  const featureNames = formatFeatureNames(proImageFeatures)
+  // The image ignores integrations instead of exiting: pkg/integrations/integrations.go@v0.36.1 registers
+  // only the metrics server.
+  const areAllIntegrations = proImageFeatures.every(
+    ({ path: [topLevelKey] }) => topLevelKey === 'integrations',
+  )
+  const message = areAllIntegrations
+    ? t`Has no effect with the image vcluster-oss: ${featureNames}.`
+    : t`Not supported by the image vcluster-oss: ${featureNames}.`
+  return [
+    {
+      paths: [repositoryPath, ...proImageFeatures.map(({ path }) => path)],
+      message,
+      fix: fix.toConfirm(t`Use the pro image`, editValue.unset(repositoryPath)),
+    },
+  ]
+}
+
+function formatFeatureNames(features: readonly ProFeature[]): string {
+  const uniqueNames = new Set(features.map(({ name }) => translate(name)))
+  return [...uniqueNames].join(', ')
+}
+
+/** Returns one finding for each unlicensed feature, however many settings enable it. */
+function checkLicence(context: RuleContext): readonly RawFinding[] {
+  if (context.cluster.licence === 'paid' || usesOpenSourceImage(context)) return []
+  const usesByFeatureName = groupItems(listUnlicensedFeatures(context), ({ name }) => name)
+  return [...usesByFeatureName.values()].flatMap((uses) => reportUnlicensedFeature(context, uses))
+}
+
+function listUnlicensedFeatures(context: RuleContext): readonly FeatureInUse[] {
+  const { cluster, runningCluster } = context
+  const isLicenceUnknown = cluster.licence === null
+  const hasFreeTier = cluster.licence === 'free' || (isLicenceUnknown && isConnectedToPlatform(context))
+  // A feature that the running virtual cluster already uses must have a licence, so it is not reported.
+  const runningFeatures = isLicenceUnknown && runningCluster ? listEnabledProFeatures(runningCluster) : []
+  return listEnabledProFeatures(context).filter((feature) => {
+    const isCoveredByFreeTier = hasFreeTier && feature.tier === 'free'
+    const isAlreadyRunning = runningFeatures.some(({ name }) => name === feature.name)
+    return !isCoveredByFreeTier && !isAlreadyRunning
+  })
+}
+
+function reportUnlicensedFeature(context: RuleContext, uses: readonly FeatureInUse[]): readonly RawFinding[] {
+  const [feature] = uses
+  if (!feature) return []
+  let finding: RawFinding = {
+    paths: uses.map(({ path }) => path),
+    message: describeLicenceNeed(context, feature),
+  }
+
+  const statedLicence = context.cluster.licence
+  if (statedLicence === null) finding = { ...finding, missingFact: 'licence' }
+  const willCertainlyFail = statedLicence === 'none' && feature.isRejected
+  if (willCertainlyFail) finding = { ...finding, severity: 'error' }
+
+  // Only a new virtual cluster is offered another architecture, and not one that uses the certified FIPS
+  // build.
+  if (context.runningCluster || usesFips(context.values)) return [finding]
+  const freeAlternativeFix = buildFreeAlternativeFix(context, feature)
+  return freeAlternativeFix ? [{ ...finding, fix: freeAlternativeFix }] : [finding]
 }
 
 function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): string {
@@ -187,20 +189,57 @@ function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): strin
   return advice === '' ? requirement : `${requirement} ${advice}`
 }
 
+/** Names an alternative that needs no licence and works for this installation; empty if there is none. */
+function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): string {
+  const isCustomResourceSync = feature.path.join('.') === 'sync.toHost.customResources'
+  if (isCustomResourceSync && context.chartMinor >= firstMinorWithGatewayApi)
+    return t`Gateway API routes synced with sync.toHost.gatewayApi need none.`
+  // The usual alternative to a licensed store is deployed etcd, which needs a host cluster.
+  if (isWithoutHostCluster(context) && isBackingStore(feature))
+    return t`SQLite needs none, but allows only one control-plane machine.`
+  const advice = translate(feature.freeAlternative ?? '')
+  return featuresReplacedByCommand.has(feature.name) ? adaptCommandAdvice(context, advice) : advice
+}
+
+/** Adapts the advice to stop or remove the control plane to the way it is installed. */
+function adaptCommandAdvice({ cluster, deploymentMode }: RuleContext, advice: string): string {
+  // The vCluster CLI neither pauses nor deletes a Standalone machine.
+  if (deploymentMode === 'standalone') return ''
+  const installerId = cluster.previous?.installer?.tool ?? cluster.tool
+  if (!installerId) return advice
+  const installer = installerTraitsById[installerId]
+  if (!installer.isGitOps) return advice
+  return `${advice} ${t`Stop ${installer.title} from syncing this release first, or it may undo that.`}`
+}
+
 /** Builds a fix that replaces the feature by one that needs no licence, if there is one. */
 function buildFreeAlternativeFix(context: RuleContext, feature: FeatureInUse): Fix | undefined {
-  const { path } = feature
-  const key = path.join('.')
-  if (key === 'controlPlane.coredns.embedded')
-    return fix.toConfirm(t`Run CoreDNS in its own pods`, editValue.unset(path))
+  const dottedPath = feature.path.join('.')
+  if (dottedPath === 'controlPlane.coredns.embedded')
+    return fix.toConfirm(t`Run CoreDNS in its own pods`, editValue.unset(feature.path))
   if (!isBackingStore(feature)) return undefined
-  const storePath = key.includes('database') ? paths.externalDatabase : path
-  if (context.deploymentMode) return buildSqliteFix(context, storePath)
-  const memberEdits = context.topology.controlPlaneReplicas > 1 ? [editValue.set(paths.etcdReplicas, 3)] : []
-  return fix.toConfirm(
-    t`Use deployed etcd`,
-    editValue.unset(storePath),
-    editValue.set(paths.deployedEtcdEnabled, true),
-    ...memberEdits,
-  )
+  // For an external database, the fix removes its whole section, not only the setting that needs the licence.
+  const isDatabase = dottedPath.includes('database')
+  const storePath = isDatabase ? paths.externalDatabase : feature.path
+  if (isWithoutHostCluster(context)) return buildSqliteFix(context, storePath)
+
+  const edits = [editValue.unset(storePath), editValue.set(paths.deployedEtcdEnabled, true)]
+  if (context.topology.controlPlaneReplicas > 1)
+    edits.push(editValue.set(paths.etcdReplicas, highlyAvailableEtcdReplicas))
+  return fix.toConfirm(t`Use deployed etcd`, ...edits)
+}
+
+/** Checks whether the feature is configured in `controlPlane.backingStore`. */
+function isBackingStore({ path }: FeatureInUse): boolean {
+  const [, sectionKey] = path
+  return sectionKey === 'backingStore'
+}
+
+/** Standalone and the Docker driver are the deployment modes. Neither has a host cluster. */
+function isWithoutHostCluster({ deploymentMode }: RuleContext): boolean {
+  return Boolean(deploymentMode)
+}
+
+function embeddedDnsExample(exampleFields: RuleExample = {}): RuleExample {
+  return { ...ruleExample.controlPlane({ coredns: { embedded: true } }), ...exampleFields }
 }

@@ -12,56 +12,7 @@ import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // Helm accepts some values that vCluster itself then rejects, at the startup of the control plane or in
-// `vcluster create`. These rules report them, unless a more specific rule explains the same fault.
-
-/**
- * Turns startup errors of the control plane into problems. It skips errors that depend on a placeholder which
- * another tool fills in later.
- */
-export function reportStartupRejections(
-  rejections: Iterable<StartupRejection>,
-  { placeholderPaths }: RuleContext,
-): readonly RawFinding[] {
-  const isFilledLater = (path: Path): boolean =>
-    placeholderPaths.some(
-      (placeholderPath) => isPathPrefix(placeholderPath, path) || isPathPrefix(path, placeholderPath),
-    )
-  return [...rejections]
-    .filter(({ relatedPaths: involvedPaths = [] }) => !involvedPaths.some(isFilledLater))
-    .map((rejection) => {
-      const suggestedFix = suggestFix(rejection)
-      return {
-        paths: [rejection.path],
-        message: rejection.message,
-        ...(suggestedFix && { fix: suggestedFix }),
-      }
-    })
-}
-
-function suggestFix({ pathToRemove, sectionToDisable }: StartupRejection): Fix | null {
-  if (pathToRemove)
-    return fix.toConfirm(t`Remove ${pathToRemove.at(-1) ?? ''}`, editValue.unset(pathToRemove))
-  return sectionToDisable
-    ? fix.toConfirm(
-        t`Disable ${formatPath(sectionToDisable)}`,
-        editValue.set([...sectionToDisable, 'enabled'], false),
-      )
-    : null
-}
-
-/**
- * Charts before 0.20 accept replicas with a store that only k3s knows. For values converted from them,
- * `ha-sqlite-replicas` reports that instead. In that case, `backingStore` declares SQLite, but another store
- * takes effect.
- */
-const isLegacyReplicaProblem = (
-  { paths: [path = []] }: RawFinding,
-  { convertedFromDistro, topology }: RuleContext,
-): boolean =>
-  Boolean(convertedFromDistro) &&
-  topology.declaredStore === 'sqlite' &&
-  topology.store !== 'sqlite' &&
-  path.at(-1) === 'replicas'
+// `vcluster create`. These rules report such rejections, unless a more specific rule explains them.
 
 export const startupRejectionRules: readonly Rule[] = [
   {
@@ -71,10 +22,10 @@ export const startupRejectionRules: readonly Rule[] = [
     title: 'The control plane will not start',
     why: 'Helm installs this value, but the control plane rejects it and exits, so its pod restarts again and again.',
     docs: ['loft-sh/vcluster config/config.go@v0.36.1', 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
-    check: (context) =>
-      reportStartupRejections(findStartupRejections(context), context).filter(
-        (problem) => !isLegacyReplicaProblem(problem, context),
-      ),
+    check(context) {
+      const findings = reportStartupRejections(findStartupRejections(context), context)
+      return findings.filter((finding) => !isAboutConvertedK3sReplicas(finding, context))
+    },
     examples: {
       bad: [
         ruleExample.syncToHost({ pods: { enforceTolerations: ['a:b:c'] } }),
@@ -91,8 +42,11 @@ export const startupRejectionRules: readonly Rule[] = [
   },
   {
     id: 'create-refused',
-    severity: ({ cluster }) =>
-      installerTraitsById[cluster.tool ?? 'vcluster'].validatesValues ? 'warning' : 'info',
+    severity({ cluster }) {
+      // Without a stated installer, the user may well run `vcluster create`.
+      const installerId = cluster.tool ?? 'vcluster'
+      return installerTraitsById[installerId].validatesValues ? 'warning' : 'info'
+    },
     versions: { from: '0.26' },
     title: 'Rejected by vcluster create',
     why: 'The vCluster CLI checks more than the control plane. Helm still installs these values, but vcluster create stops with an error.',
@@ -112,3 +66,51 @@ export const startupRejectionRules: readonly Rule[] = [
     },
   },
 ]
+
+/**
+ * Turns rejections into findings. It skips those that depend on a placeholder which another tool fills in
+ * later.
+ */
+export function reportStartupRejections(
+  rejections: Iterable<StartupRejection>,
+  { placeholderPaths }: RuleContext,
+): readonly RawFinding[] {
+  const isFilledLater = (path: Path): boolean =>
+    placeholderPaths.some(
+      (placeholderPath) => isPathPrefix(placeholderPath, path) || isPathPrefix(path, placeholderPath),
+    )
+  const findings: RawFinding[] = []
+  for (const rejection of rejections) {
+    if (rejection.relatedPaths?.some(isFilledLater)) continue
+    const finding = { paths: [rejection.path], message: rejection.message }
+    const suggestedFix = suggestFix(rejection)
+    findings.push(suggestedFix ? { ...finding, fix: suggestedFix } : finding)
+  }
+  return findings
+}
+
+function suggestFix({ pathToRemove, sectionToDisable }: StartupRejection): Fix | null {
+  if (pathToRemove) {
+    const keyToRemove = pathToRemove.at(-1) ?? ''
+    return fix.toConfirm(t`Remove ${keyToRemove}`, editValue.unset(pathToRemove))
+  }
+  if (!sectionToDisable) return null
+  const disableEdit = editValue.set([...sectionToDisable, 'enabled'], false)
+  return fix.toConfirm(t`Disable ${formatPath(sectionToDisable)}`, disableEdit)
+}
+
+/**
+ * Recognizes a finding that the rule `ha-sqlite-replicas` reports instead.
+ *
+ * Charts before 0.20 allow several replicas if a variable or flag of k3s names an external store. After such
+ * values are converted, `backingStore` still says SQLite, so the control plane rejects the replicas.
+ */
+function isAboutConvertedK3sReplicas(
+  finding: RawFinding,
+  { convertedFromDistro, topology }: RuleContext,
+): boolean {
+  if (!convertedFromDistro) return false
+  const isStoreSetOutsideBackingStore = topology.declaredStore === 'sqlite' && topology.store !== 'sqlite'
+  const [mainPath] = finding.paths
+  return isStoreSetOutsideBackingStore && mainPath?.at(-1) === 'replicas'
+}

@@ -2,7 +2,8 @@ import { t } from '../../../../i18n/index.ts'
 import { formatPath, read } from '../../../text/values/tree.ts'
 import { findOmittedSecrets, secretPlaceholder } from '../../../text/values/placeholders.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule, RuleExample } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
+import type { Path } from '../../../text/json.ts'
 
 // These rules report values that are not final yet: placeholders that another tool fills in, "TO FILL IN"
 // comments, and secrets that were left out of a shared file.
@@ -10,10 +11,10 @@ import type { Rule, RuleExample } from '../../engine/rule.ts'
 /** Matches the start of an action such as `{{ .Release.Name }}`. */
 const releaseActionPattern = /\{\{-? *\.Release\./
 /**
- * The chart evaluates some settings of Services and volumes, and other charts may evaluate theirs, or
- * `global`.
+ * Helm itself does not evaluate templates in values, but a chart can. Below any of these keys, at any depth,
+ * this chart or another one may do so.
  */
-const evaluatedSections = ['experimental', 'global', 'persistence', 'service']
+const templatedKeys = ['experimental', 'global', 'persistence', 'service']
 
 export const filledLaterRule: Rule = {
   id: 'value-filled-later',
@@ -22,27 +23,7 @@ export const filledLaterRule: Rule = {
   title: 'Some values are filled in later',
   why: 'Flux, Argo CD or another tool replaces them before Helm reads the file. Until then, they are treated as unset.',
   docs: ['https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution'],
-  check: ({ placeholderPaths, overridesAsWritten }) => {
-    const [firstPath] = placeholderPaths
-    if (!firstPath) return []
-    // Helm does not evaluate {{ .Release.Name }} in values, except in a few sections.
-    const releaseReferencePath = placeholderPaths.find(
-      (path) =>
-        !path.some((key) => evaluatedSections.includes(key)) &&
-        releaseActionPattern.test(read.string(overridesAsWritten, path)),
-    )
-    const message =
-      placeholderPaths.length === 1
-        ? t`${formatPath(firstPath)} is not checked.`
-        : t`${formatPath(firstPath)} and ${placeholderPaths.length - 1} more are not checked.`
-    const uncheckedProblem = { paths: placeholderPaths, message }
-    if (!releaseReferencePath) return [uncheckedProblem]
-    const warning = t`The chart does not evaluate .Release in ${formatPath(releaseReferencePath)}: unless Helmfile does, the braces stay.`
-    return [
-      { paths: [releaseReferencePath], severity: 'warning', message: warning },
-      ...(placeholderPaths.length > 1 ? [uncheckedProblem] : []),
-    ]
-  },
+  check: checkPlaceholders,
   examples: {
     bad: [
       ruleExample.statefulSet({ image: { tag: '${TAG}' } }),
@@ -80,10 +61,6 @@ export const valueToFillInRule: Rule = {
   },
 }
 
-const databaseExample = (dataSource: string): RuleExample => ruleExample.externalDatabase({ dataSource })
-const passwordVariableExample = (value: string): RuleExample =>
-  ruleExample.env({ name: 'DB_PASSWORD', value })
-
 export const secretPlaceholderRule: Rule = {
   id: 'secret-placeholder-left',
   alsoInDeploymentModes: ['standalone', 'docker'],
@@ -107,4 +84,40 @@ export const secretPlaceholderRule: Rule = {
       {},
     ],
   },
+}
+
+function checkPlaceholders(context: RuleContext): readonly RawFinding[] {
+  const { placeholderPaths } = context
+  const [firstPath] = placeholderPaths
+  if (!firstPath) return []
+  const hasOnePlaceholder = placeholderPaths.length === 1
+  const message = hasOnePlaceholder
+    ? t`${formatPath(firstPath)} is not checked.`
+    : t`${formatPath(firstPath)} and ${placeholderPaths.length - 1} more are not checked.`
+  const uncheckedFinding = { paths: placeholderPaths, message }
+
+  const releaseReferencePath = placeholderPaths.find((path) => hasUnevaluatedReleaseReference(context, path))
+  if (!releaseReferencePath) return [uncheckedFinding]
+  const releaseFinding: RawFinding = {
+    paths: [releaseReferencePath],
+    severity: 'warning',
+    message: t`The chart does not evaluate .Release in ${formatPath(releaseReferencePath)}: unless Helmfile does, the braces stay.`,
+  }
+  return hasOnePlaceholder ? [releaseFinding] : [releaseFinding, uncheckedFinding]
+}
+
+/** Checks whether a value refers to `.Release` in a place where no chart evaluates that. */
+function hasUnevaluatedReleaseReference({ overridesAsWritten }: RuleContext, path: Path): boolean {
+  const mayBeEvaluated = path.some((key) => templatedKeys.includes(key))
+  return !mayBeEvaluated && releaseActionPattern.test(read.string(overridesAsWritten, path))
+}
+
+// Builders for the examples of the rules.
+
+function databaseExample(dataSource: string): RuleExample {
+  return ruleExample.externalDatabase({ dataSource })
+}
+
+function passwordVariableExample(value: string): RuleExample {
+  return ruleExample.env({ name: 'DB_PASSWORD', value })
 }

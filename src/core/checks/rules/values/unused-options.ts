@@ -12,7 +12,7 @@ import {
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleId } from '../../engine/rule-ids.ts'
-import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   listLeafPaths,
   findDisabledSection,
@@ -21,92 +21,44 @@ import {
   getSwitchPath,
 } from '../../engine/switched-parts.ts'
 
-// Many features have a switch (`enabled`), and their other settings do nothing while it is off. These rules
-// report settings of such a feature, which is called a `SwitchedSection` here. Its `part` is its dotted path,
-// such as `policies.resourceQuota`, and `except` lists the settings that work even while it is off.
+// Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
+// These rules report settings that the user changed in such a section without turning it on.
 
-/**
- * Checks whether the file turns the feature off explicitly, or another tool fills in a switch for it later.
- */
-const isDeliberatelyOff = (
-  { overridesAsWritten, overrides, placeholderPaths }: RuleContext,
-  feature: SwitchedSection,
-): boolean =>
-  getAtPath(overridesAsWritten ?? overrides, getSwitchPath(feature)) !== undefined ||
-  placeholderPaths.some((path) => feature.otherSwitches?.includes(formatPath(path)))
-
-/** Checks whether a setting has a value that is neither its default nor empty. */
-function isChanged({ overrides, catalog }: RuleContext, path: Path): boolean {
-  const value = getAtPath(overrides, path) ?? null
-  return (
-    !['[]', '""', 'null'].includes(JSON.stringify(value)) &&
-    !isSameJson(value, getAtPath(catalog.defaults, path))
-  )
+/** A section that is off only by default, and the changed settings in it that have no effect. */
+interface UnusedSettings {
+  readonly section: SwitchedSection
+  readonly unusedPaths: readonly Path[]
 }
 
-/**
- * Finds the features of this rule that are off only by default, each with the paths of its settings that have
- * no effect (`unused`).
- */
-const findDisabledFeatures = (context: RuleContext, rule: RuleId) =>
-  switchedSections
-    .filter(
-      (feature) =>
-        (feature.rule ?? 'options-without-switch') === rule && !isDeliberatelyOff(context, feature),
-    )
-    .map((feature) => {
-      const section = splitDottedPath(feature.part)
-      const unused = listLeafPaths(read.object(context.overrides, section), section).filter(
-        (path) => isChanged(context, path) && findDisabledSection(context, path) === feature,
-      )
-      return { feature, unused }
-    })
+/** This rule reports all sections that do not name a more specific one. */
+const generalRuleId: RuleId = 'options-without-switch'
+/** An empty list, an empty string and null configure nothing. */
+const emptyValuesAsJson = ['[]', '""', 'null']
+/** Matches the sections that private nodes ignore anyway, such as `sync.toHost.pods`. */
+const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
 
 /**
- * Returns the largest section that contains this setting and nothing that is in use, so that a fix can remove
- * it as a whole.
+ * These settings of a distribution decide how Kubernetes behaves. Registries, resources and security contexts
+ * are not among them, because they are often set for all distributions alike.
  */
-function findLargestUnusedSection(feature: SwitchedSection, path: Path): Path {
-  const pathsInUse = (feature.except ?? []).map((key) => splitDottedPath(`${feature.part}.${key}`))
-  const enclosingPaths = path
-    .map((_, index) => path.slice(0, index + 1))
-    .slice(splitDottedPath(feature.part).length)
-  return (
-    enclosingPaths.find(
-      (sectionPath) => !pathsInUse.some((pathInUse) => isPathPrefix(sectionPath, pathInUse)),
-    ) ?? path
-  )
-}
+const behaviourSettings = [
+  'extraArgs',
+  'command',
+  'env',
+  'version',
+  'image.tag',
+  'config',
+  'apiServer.extraArgs',
+  'controllerManager.extraArgs',
+  'scheduler.extraArgs',
+]
 
-function checkDisabledFeatures(context: RuleContext): readonly RawFinding[] {
-  // Another rule reports the settings that private nodes ignore.
-  const ignoredFeaturePattern = read.isTrue(context.values, ['privateNodes', 'enabled'])
-    ? /^(?:sync|policies|sleepMode)\b/
-    : null
-  return findDisabledFeatures(context, 'options-without-switch').flatMap(({ feature, unused }) => {
-    const { part, isDecision } = feature
-    const unusedSections = unused.map((path) => findLargestUnusedSection(feature, path))
-    const [firstSection] = unusedSections
-    if (!firstSection || ignoredFeaturePattern?.test(part)) return []
-    const removeEdits = new Map(unusedSections.map((path) => [formatPath(path), editValue.unset(path)]))
-    return {
-      paths: [firstSection, getSwitchPath(feature)],
-      message: t`${formatPath(firstSection)} has no effect until you enable ${part}.`,
-      // If enabling the feature is a decision for the user to make, the fix removes the settings instead.
-      fix: isDecision
-        ? fix.toConfirm(t`Remove the settings`, ...removeEdits.values())
-        : fix.toConfirm(t`Enable ${part}`, editValue.set(getSwitchPath(feature), true)),
-    }
-  })
-}
-
-const syncFromHostExample = (kinds: JsonObject): RuleExample => ({
-  chart: '0.36',
-  overrides: { sync: { fromHost: kinds } },
-})
+// Data for the examples of the rules.
 const threeMembers = { statefulSet: { highAvailability: { replicas: 3 } } }
 const largerClaim = { persistence: { volumeClaim: { size: '20Gi' } } }
 const quota = { 'requests.cpu': 4 }
+const resources = { limits: { memory: '640Mi' } }
+const extraArgs = ['--service-cidr=10.48.0.0/16']
 
 export const optionsWithoutSwitchRule: Rule = {
   id: 'options-without-switch',
@@ -117,7 +69,7 @@ export const optionsWithoutSwitchRule: Rule = {
     'loft-sh/vcluster pkg/controllers/resources/register.go@v0.36.1',
     'loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1',
   ],
-  check: checkDisabledFeatures,
+  check: checkDisabledSections,
   examples: {
     bad: [
       ruleExample.policies({ resourceQuota: { quota } }),
@@ -142,25 +94,6 @@ export const optionsWithoutSwitchRule: Rule = {
   },
 }
 
-/**
- * These settings decide how Kubernetes behaves. Registries, resources and security contexts are left out,
- * because they are often set for all distributions alike.
- */
-const behaviourSettings = [
-  'extraArgs',
-  'command',
-  'env',
-  'version',
-  'image.tag',
-  'config',
-  'apiServer.extraArgs',
-  'controllerManager.extraArgs',
-  'scheduler.extraArgs',
-]
-
-const resources = { limits: { memory: '640Mi' } }
-const extraArgs = ['--service-cidr=10.48.0.0/16']
-
 export const otherDistroOptionsRule: Rule = {
   id: 'distro-settings-unused',
   alsoInDeploymentModes: ['standalone', 'docker'],
@@ -171,26 +104,7 @@ export const otherDistroOptionsRule: Rule = {
   title: 'Settings for a distribution that does not run',
   why: 'Only the section of the enabled distribution is read, or that of k8s if none is enabled. To keep the settings for later, set enabled to false.',
   docs: ['loft-sh/vcluster chart/templates/_distro.tpl@v0.24.2'],
-  check(context) {
-    const activeDistro = resolveDistro(context.values, context.chartMinor)
-    const hasResources =
-      getAtPath(context.overrides, splitDottedPath(`controlPlane.distro.${activeDistro}.resources`)) !==
-      undefined
-    return findDisabledFeatures(context, 'distro-settings-unused').flatMap(({ feature, unused }) => {
-      const unusedSetting = [...behaviourSettings, ...(hasResources ? [] : ['resources'])]
-        .map((key) => `${feature.part}.${key}`)
-        .find((option) => unused.some((path) => isPathPrefix(splitDottedPath(option), path)))
-      if (unusedSetting === undefined) return []
-      const path = splitDottedPath(unusedSetting)
-      return [
-        {
-          paths: [path, splitDottedPath(`controlPlane.distro.${activeDistro}.enabled`)],
-          message: t`${unusedSetting} has no effect, because the control plane runs ${activeDistro}.`,
-          fix: fix.toConfirm(t`Remove the setting`, editValue.unset(path)),
-        },
-      ]
-    })
-  },
+  check: checkOtherDistros,
   examples: {
     bad: [
       ruleExample.distro({ k3s: { extraArgs } }),
@@ -204,4 +118,109 @@ export const otherDistroOptionsRule: Rule = {
       ruleExample.distro({ k3s: { image: { registry: 'registry.example.com' } } }),
     ],
   },
+}
+
+function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
+  const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
+  const findings: RawFinding[] = []
+  for (const { section, unusedPaths } of listUnusedSettings(context, generalRuleId)) {
+    // Another rule reports the settings that private nodes ignore.
+    if (hasPrivateNodes && ignoredByPrivateNodesPattern.test(section.part)) continue
+    const removablePaths = unusedPaths.map((path) => findLargestRemovableAncestor(section, path))
+    const [firstPath] = removablePaths
+    if (!firstPath) continue
+    findings.push({
+      paths: [firstPath, getSwitchPath(section)],
+      message: t`${formatPath(firstPath)} has no effect until you enable ${section.part}.`,
+      fix: buildEnableOrRemoveFix(section, removablePaths),
+    })
+  }
+  return findings
+}
+
+function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readonly Path[]): Fix {
+  // Enabling some sections changes the kind of virtual cluster or has prerequisites, so no fix offers that.
+  const canOfferEnabling = !section.isDecision
+  if (canOfferEnabling)
+    return fix.toConfirm(t`Enable ${section.part}`, editValue.set(getSwitchPath(section), true))
+  const removeEditsByPath = new Map(removablePaths.map((path) => [formatPath(path), editValue.unset(path)]))
+  return fix.toConfirm(t`Remove the settings`, ...removeEditsByPath.values())
+}
+
+/**
+ * Returns the outermost path below the section that contains the unused setting, but nothing that works
+ * without the switch. For `selector.all` in `sync.fromHost.nodes`, that is not `selector`, because
+ * `selector.labels` always works.
+ */
+function findLargestRemovableAncestor(section: SwitchedSection, unusedPath: Path): Path {
+  const alwaysActivePaths = (section.except ?? []).map((key) => splitDottedPath(`${section.part}.${key}`))
+  const sectionDepth = splitDottedPath(section.part).length
+  for (let depth = sectionDepth + 1; depth <= unusedPath.length; depth++) {
+    const ancestorPath = unusedPath.slice(0, depth)
+    const hasActiveSetting = alwaysActivePaths.some((activePath) => isPathPrefix(ancestorPath, activePath))
+    if (!hasActiveSetting) return ancestorPath
+  }
+  return unusedPath
+}
+
+/** Reports the first relevant setting of each distribution that does not run. */
+function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
+  const activeDistro = resolveDistro(context.values, context.chartMinor)
+  const activeDistroPath = splitDottedPath(`controlPlane.distro.${activeDistro}`)
+  // Resources count only if the active distribution has none, because they were then probably meant for it.
+  const hasActiveResources = getAtPath(context.overrides, [...activeDistroPath, 'resources']) !== undefined
+  const relevantKeys = hasActiveResources ? behaviourSettings : [...behaviourSettings, 'resources']
+
+  const findings: RawFinding[] = []
+  for (const { section, unusedPaths } of listUnusedSettings(context, 'distro-settings-unused')) {
+    const isUnused = (dottedPath: string): boolean =>
+      unusedPaths.some((unusedPath) => isPathPrefix(splitDottedPath(dottedPath), unusedPath))
+    const unusedSetting = relevantKeys.map((key) => `${section.part}.${key}`).find(isUnused)
+    if (unusedSetting === undefined) continue
+    const path = splitDottedPath(unusedSetting)
+    findings.push({
+      paths: [path, [...activeDistroPath, 'enabled']],
+      message: t`${unusedSetting} has no effect, because the control plane runs ${activeDistro}.`,
+      fix: fix.toConfirm(t`Remove the setting`, editValue.unset(path)),
+    })
+  }
+  return findings
+}
+
+/** Lists the unused settings in each section that this rule is responsible for. */
+function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly UnusedSettings[] {
+  const unusedSettings: UnusedSettings[] = []
+  for (const section of switchedSections) {
+    const responsibleRuleId = section.rule ?? generalRuleId
+    if (responsibleRuleId !== ruleId || isSwitchSetByUser(context, section)) continue
+    const sectionPath = splitDottedPath(section.part)
+    const writtenPaths = listLeafPaths(read.object(context.overrides, sectionPath), sectionPath)
+    const unusedPaths = writtenPaths
+      .filter((path) => hasCustomValue(context, path))
+      .filter((path) => findDisabledSection(context, path) === section)
+    if (unusedPaths.length > 0) unusedSettings.push({ section, unusedPaths })
+  }
+  return unusedSettings
+}
+
+/**
+ * Checks whether the file sets the switch, or has a placeholder for another switch that also enables the
+ * section. Someone who writes `enabled: false` keeps the settings on purpose.
+ */
+function isSwitchSetByUser(context: RuleContext, section: SwitchedSection): boolean {
+  // Unlike `overrides`, this includes an `enabled: false` that only repeats the chart default.
+  const writtenValues = context.overridesAsWritten ?? context.overrides
+  if (getAtPath(writtenValues, getSwitchPath(section)) !== undefined) return true
+  return context.placeholderPaths.some((path) => section.otherSwitches?.includes(formatPath(path)))
+}
+
+/** Checks whether a setting has a value that is neither its default nor empty. */
+function hasCustomValue({ overrides, catalog }: RuleContext, path: Path): boolean {
+  const value = getAtPath(overrides, path) ?? null
+  const isEmpty = emptyValuesAsJson.includes(JSON.stringify(value))
+  return !isEmpty && !isSameJson(value, getAtPath(catalog.defaults, path))
+}
+
+function syncFromHostExample(fromHost: JsonObject): RuleExample {
+  return { chart: '0.36', overrides: { sync: { fromHost } } }
 }

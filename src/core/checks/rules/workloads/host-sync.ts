@@ -4,9 +4,14 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 // These helpers tell the rules which features the values turn on, including sync of resources that another
 // setting implies.
 
-/** Checks whether the section with this dotted path, such as `sync.toHost.pods`, has `enabled: true`. */
-export const isFeatureEnabled = (values: JsonObject, feature: string): boolean =>
-  read.switchAsString(values, splitDottedPath(`${feature}.enabled`)) === 'true'
+/**
+ * Checks whether the section with this dotted path, such as `sync.toHost.pods`, has `enabled` set to the
+ * boolean or the string `true`. The value `auto` does not count.
+ */
+export function isFeatureEnabled(values: JsonObject, dottedSectionPath: string): boolean {
+  const switchPath = splitDottedPath(`${dottedSectionPath}.enabled`)
+  return read.switchAsString(values, switchPath) === 'true'
+}
 
 /** Checks whether a scheduler runs in the virtual cluster. */
 export const hasVirtualScheduler = (values: JsonObject): boolean =>
@@ -21,16 +26,15 @@ export const hasVirtualScheduler = (values: JsonObject): boolean =>
  * it. Source: loft-sh/vcluster pkg/config/validation.go and pkg/util/gatewayapi/enabled.go@v0.36.1.
  */
 export function isSyncedFromHost(values: JsonObject, kind: string): boolean {
-  const isSyncEnabled = (feature: string): boolean => isFeatureEnabled(values, `sync.${feature}`)
+  const isSyncEnabled = (syncSection: string): boolean => isFeatureEnabled(values, `sync.${syncSection}`)
   if (isSyncEnabled(`fromHost.${kind}`)) return true
   if (kind === 'gatewayClasses')
     return isSyncEnabled('fromHost.gateways') || isSyncEnabled('toHost.gatewayApi')
+  if (kind !== 'storageClasses') return false
+
   // With `auto`, storage classes are synced for a virtual scheduler that has to place pods with volumes.
-  return (
-    kind === 'storageClasses' &&
-    read.switchAsString(values, splitDottedPath('sync.fromHost.storageClasses.enabled')) === 'auto' &&
-    hasVirtualScheduler(values) &&
-    isSyncEnabled('toHost.persistentVolumeClaims') &&
-    !isSyncEnabled('toHost.storageClasses')
-  )
+  const isAuto =
+    read.switchAsString(values, splitDottedPath('sync.fromHost.storageClasses.enabled')) === 'auto'
+  if (!isAuto || !hasVirtualScheduler(values)) return false
+  return isSyncEnabled('toHost.persistentVolumeClaims') && !isSyncEnabled('toHost.storageClasses')
 }

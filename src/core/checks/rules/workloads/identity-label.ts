@@ -10,14 +10,6 @@ import type { RuleExample, Rule } from '../../engine/rule.ts'
 const syncLabelsPath = splitDottedPath('experimental.syncSettings.syncLabels')
 const identityLabelKey = 'azure.workload.identity/use'
 
-const aksExample = (labels?: readonly string[]): RuleExample => ({
-  cluster: { platform: 'aks' },
-  overrides: {
-    sync: { toHost: { serviceAccounts: { enabled: true } } },
-    ...(labels && { experimental: { syncSettings: { syncLabels: labels } } }),
-  },
-})
-
 export const identityLabelRule: Rule = {
   id: 'identity-label-rewritten',
   severity: 'warning',
@@ -28,10 +20,12 @@ export const identityLabelRule: Rule = {
   check(context) {
     const { values, cluster } = context
     if (cluster.platform !== 'aks' || !mayUseCloudIdentity(values)) return []
-    if (read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) return []
-    const keepsLabel = read
-      .list(values, syncLabelsPath)
-      .some((entry) => entry === identityLabelKey || entry === 'azure.workload.identity/*')
+    // The renaming is done by the translator for a single namespace, which this mode does not use.
+    const isMultiNamespace = read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))
+    if (isMultiNamespace) return []
+    const syncLabels = read.list(values, syncLabelsPath)
+    const keepsLabel =
+      syncLabels.includes(identityLabelKey) || syncLabels.includes('azure.workload.identity/*')
     if (keepsLabel) return []
     return [
       {
@@ -42,11 +36,18 @@ export const identityLabelRule: Rule = {
     ]
   },
   examples: {
-    bad: [aksExample(), aksExample(['team'])],
+    bad: [aksExample(), aksExample({ syncLabels: ['team'] })],
     good: [
-      aksExample([identityLabelKey]),
-      aksExample(['azure.workload.identity/*']),
+      aksExample({ syncLabels: [identityLabelKey] }),
+      aksExample({ syncLabels: ['azure.workload.identity/*'] }),
       { ...aksExample(), cluster: { platform: 'eks' } },
     ],
   },
+}
+
+/** Builds an example on AKS that syncs service accounts, as a workload identity requires. */
+function aksExample(syncSettings?: { readonly syncLabels: readonly string[] }): RuleExample {
+  const sync = { toHost: { serviceAccounts: { enabled: true } } }
+  const overrides = syncSettings ? { sync, experimental: { syncSettings } } : { sync }
+  return { cluster: { platform: 'aks' }, overrides }
 }

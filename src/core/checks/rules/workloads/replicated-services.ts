@@ -3,6 +3,7 @@ import { resolveTenantKubernetesVersion } from '../../../cluster/topology/kubern
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { parseDnsLabel } from '../../../text/formats/names.ts'
 import type { Path } from '../../../text/json.ts'
+import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
@@ -12,156 +13,50 @@ import { skipWithPrivateNodes } from './synced-only.ts'
 // `networking.replicateServices` copies Services from the host cluster into the virtual cluster (`fromHost`),
 // or the other way (`toHost`). These rules check the source and the target of each entry.
 
-const registerSource = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
 const directions = ['fromHost', 'toHost'] as const
 type Direction = (typeof directions)[number]
 
+/** One entry of `networking.replicateServices`. */
 interface Replication {
   readonly path: Path
+  /** The field `from` of the entry. */
   readonly from: string
+  /** The field `to` of the entry. */
   readonly to: string
-  /** `from` with its namespace, which is that of the release if an entry of `fromHost` omits it. */
+  /** The source as `NAMESPACE/NAME`. If the entry names no namespace, it is that of the release. */
   readonly source: string
 }
 
-/** Lists the entries of one direction in `networking.replicateServices`. */
-export function listServiceReplications(
-  { values, release }: RuleContext,
-  direction: Direction,
-): readonly Replication[] {
-  const listPath = ['networking', 'replicateServices', direction]
-  return read.list(values, listPath).map((item, index) => {
-    const from = read.scalarAsString(item, ['from'])
-    const source = from.includes('/') ? from : `${release.namespace}/${from}`
-    return { path: [...listPath, String(index)], from, to: read.scalarAsString(item, ['to']), source }
-  })
+/** Which ways of writing a Service the control plane accepts in a field. */
+interface ReferenceForms {
+  /** `NAME` */
+  readonly allowsBareName: boolean
+  /** `NAMESPACE/NAME` */
+  readonly allowsNamespace: boolean
 }
 
-const freeNameSuffix = '-replicated'
+const referenceFormsByDirection: Record<Direction, { source: ReferenceForms; target: ReferenceForms }> = {
+  fromHost: {
+    source: { allowsBareName: true, allowsNamespace: true },
+    target: { allowsBareName: false, allowsNamespace: true },
+  },
+  toHost: {
+    source: { allowsBareName: false, allowsNamespace: true },
+    target: { allowsBareName: true, allowsNamespace: false },
+  },
+}
+
+const registerSource = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
+const suggestedNameSuffix = '-replicated'
 const maxServiceNameLength = 63
+const firstKubeMinorWithLeadingDigits = 36
 
-function reportTakenTarget({ path, to }: Replication, message: string): RawFinding {
-  const targetPath = [...path, 'to']
-  const freeName = to.slice(0, maxServiceNameLength - freeNameSuffix.length) + freeNameSuffix
-  return {
-    paths: [targetPath],
-    message,
-    fix: fix.toConfirm(t`Use ${freeName}`, editValue.set(targetPath, freeName)),
-  }
-}
-
-const describeDeletion = (name: string): string =>
-  t`The Service ${name} already exists. vCluster does not replace it, and deletes it whenever the source is missing.`
-
-function checkTargetsInHostCluster(context: RuleContext): readonly RawFinding[] {
-  const { values, overrides, release, renderObjectsForOverrides } = context
-  const entries = listServiceReplications(context, 'toHost')
-  if (entries.length === 0) return []
-  const services = (renderObjectsForOverrides?.(overrides) ?? []).filter(({ kind }) => kind === 'Service')
-  const takenNames = new Set([
-    release.name,
-    ...services.map((service) => read.scalarAsString(service, ['metadata', 'name'])),
-  ])
-  const ownsSyncedObjects = read.isTrue(values, splitDottedPath('experimental.syncSettings.setOwner'))
-  return entries
-    .filter(({ to }) => takenNames.has(to))
-    .map((entry) =>
-      reportTakenTarget(
-        entry,
-        ownsSyncedObjects && entry.to === release.name
-          ? t`${entry.to} is the Service of the control plane. vCluster deletes it whenever the source is missing, and with it all synced pods and volume claims.`
-          : describeDeletion(entry.to),
-      ),
-    )
-}
-
-function checkTargetsInVirtualCluster(context: RuleContext): readonly RawFinding[] {
-  const hasDns = isFeatureEnabled(context.values, 'controlPlane.coredns')
-  return listServiceReplications(context, 'fromHost').flatMap((entry): RawFinding[] => {
-    if (entry.to === 'default/kubernetes')
-      return [{ ...reportTakenTarget(entry, describeDeletion(entry.to)), severity: 'warning' }]
-    if (entry.to !== 'kube-system/kube-dns' || !hasDns) return []
-    return [reportTakenTarget(entry, `${describeDeletion(entry.to)} ${t`No pod starts without it.`}`)]
-  })
-}
-
-/**
- * The control plane accepts `NAME` (1 part) or `NAMESPACE/NAME` (2 parts), depending on the field. It exits
- * on other forms, which `start-refused` reports.
- */
-const partCounts = {
-  fromHost: { from: [1, 2], to: [2] },
-  toHost: { from: [2], to: [1] },
-}
-
-const isValidReference = (text: string): boolean => text.split('/').every((part) => parseDnsLabel(part).ok)
-
-function checkReference(
-  path: Path,
-  text: string,
-  allowedPartCounts: readonly number[],
-): readonly RawFinding[] {
-  const hasAllowedPartCount = (reference: string): boolean =>
-    allowedPartCounts.includes(reference.split('/').length)
-  if (!hasAllowedPartCount(text) || isValidReference(text)) return []
-  // Seen with vCluster 0.36.1 on Kubernetes 1.34.3, whose API server tries every address of the Service
-  // range.
-  if (text === '' && path.at(-1) === 'to')
-    return [
-      {
-        paths: [path],
-        message: t`Without "to", vCluster sends a Service without a name. That can block the creation of Services in the whole host cluster, so set a name.`,
-      },
-    ]
-  // Removes a port, and turns a DNS name such as db.team.svc into team/db.
-  const repairedReference = text
-    .trim()
-    .toLowerCase()
-    .replace(/:\d+$/, '')
-    .replace(/^([^./]+)\.([^./]+)(?:\.svc(?:\.[^/]*)?)?$/, '$2/$1')
-  const form = allowedPartCounts.includes(2) ? 'NAMESPACE/NAME' : 'NAME'
-  return [
-    {
-      paths: [path],
-      message: t`"${text}" in "${path.at(-1) ?? ''}" is not a Service name, so nothing is replicated. Use ${form}, with only lowercase letters, digits and hyphens.`,
-      ...(hasAllowedPartCount(repairedReference) &&
-        isValidReference(repairedReference) && {
-          fix: fix.toConfirm(t`Use ${repairedReference}`, editValue.set(path, repairedReference)),
-        }),
-    },
-  ]
-}
-
+/** Matches the `:80` of `web:80`. */
+const portSuffixPattern = /:\d+$/
+/** Matches the DNS name of a Service: `db.team`, `db.team.svc` or `db.team.svc.cluster.local`. */
+const serviceDnsNamePattern = /^(?<name>[^./]+)\.(?<namespace>[^./]+)(?:\.svc(?:\.[^/]*)?)?$/
 /** Matches `1web` and `team/1web`, but not `1team/web`. */
 const leadingDigitPattern = /(?:^|\/)\d[^/]*$/
-
-/** Kubernetes accepts a digit at the start of a Service name from 1.36. */
-function checkLeadingDigit(context: RuleContext, direction: Direction): readonly RawFinding[] {
-  const entries = listServiceReplications(context, direction).filter(
-    ({ to }) => isValidReference(to) && leadingDigitPattern.test(to),
-  )
-  if (entries.length === 0) return []
-  const kubernetesMinor =
-    direction === 'toHost'
-      ? parseMinorNumber(context.cluster.kubeVersion)
-      : resolveTenantKubernetesVersion(context).minor
-  if (kubernetesMinor !== null && kubernetesMinor >= 36) return []
-  return entries.map(({ path, to }) => ({
-    paths: [[...path, 'to']],
-    severity: kubernetesMinor === null ? 'warning' : 'error',
-    message: t`Before Kubernetes 1.36, the name of a Service must start with a letter, so "${to}" is not created.`,
-  }))
-}
-
-const replicationExample = (
-  direction: Direction,
-  ...pairs: readonly (readonly [string, string])[]
-): RuleExample => ({
-  release: { name: 'shop', namespace: 'team' },
-  overrides: {
-    networking: { replicateServices: { [direction]: pairs.map(([from, to]) => ({ from, to })) } },
-  },
-})
 
 const rules: readonly Rule[] = [
   {
@@ -189,18 +84,7 @@ const rules: readonly Rule[] = [
     title: 'A Service is replicated only once',
     why: 'The control plane keeps one target for each source. For a second name, create a Service of type ExternalName that points to the first.',
     docs: [registerSource],
-    check: (context) =>
-      directions.flatMap((direction) => {
-        const entries = listServiceReplications(context, direction)
-        const lastEntryBySource = new Map(entries.map((entry) => [entry.source, entry]))
-        return entries
-          .filter((entry) => entry.from !== '' && lastEntryBySource.get(entry.source) !== entry)
-          .map(({ path, from }) => ({
-            paths: [path],
-            message: t`This entry has no effect: only the last one for ${from} is used.`,
-            fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, path)),
-          }))
-      }),
+    check: (context) => directions.flatMap((direction) => checkRepeatedSources(context, direction)),
     examples: {
       bad: [
         replicationExample('fromHost', ['db', 'a/db'], ['team/db', 'b/db']),
@@ -215,20 +99,7 @@ const rules: readonly Rule[] = [
     title: 'Two Services have the same target',
     why: 'The control plane does not merge the sources. The target has the ports and endpoints of only one of them.',
     docs: [registerSource],
-    check: (context) =>
-      directions.flatMap((direction) => {
-        const entries = listServiceReplications(context, direction)
-        // Only the last entry of each source takes effect. Of those, all but the first with a target are
-        // reported.
-        const effectiveEntries = [...new Map(entries.map((entry) => [entry.source, entry])).values()]
-        const firstEntryByTarget = new Map(effectiveEntries.toReversed().map((entry) => [entry.to, entry]))
-        return effectiveEntries
-          .filter((entry) => entry.to !== '' && firstEntryByTarget.get(entry.to) !== entry)
-          .map(({ path, from, to }) => ({
-            paths: [[...path, 'to']],
-            message: t`${to} is already the target of another entry, so it may not lead to ${from}. Use another name.`,
-          }))
-      }),
+    check: (context) => directions.flatMap((direction) => checkRepeatedTargets(context, direction)),
     examples: {
       bad: [replicationExample('fromHost', ['a/redis', 'default/cache'], ['b/memcached', 'default/cache'])],
       good: [replicationExample('toHost', ['a/web', 'web'], ['a/web', 'web'], ['b/web', 'other'])],
@@ -242,11 +113,7 @@ const rules: readonly Rule[] = [
     docs: [registerSource],
     check: (context) =>
       directions.flatMap((direction) => [
-        ...listServiceReplications(context, direction).flatMap((entry) =>
-          (['from', 'to'] as const).flatMap((side) =>
-            checkReference([...entry.path, side], entry[side], partCounts[direction][side]),
-          ),
-        ),
+        ...checkReferences(context, direction),
         ...checkLeadingDigit(context, direction),
       ]),
     examples: {
@@ -267,3 +134,195 @@ const rules: readonly Rule[] = [
 ]
 
 export const replicatedServiceRules = rules.map(skipWithPrivateNodes)
+
+/** Lists the entries of one direction in `networking.replicateServices`. */
+export function listServiceReplications(
+  { values, release }: RuleContext,
+  direction: Direction,
+): readonly Replication[] {
+  const listPath = ['networking', 'replicateServices', direction]
+  return read.list(values, listPath).map((item, index) => {
+    const from = read.scalarAsString(item, ['from'])
+    const source = from.includes('/') ? from : `${release.namespace}/${from}`
+    return { path: [...listPath, String(index)], from, to: read.scalarAsString(item, ['to']), source }
+  })
+}
+
+function checkTargetsInHostCluster(context: RuleContext): readonly RawFinding[] {
+  const replications = listServiceReplications(context, 'toHost')
+  if (replications.length === 0) return []
+  const chartServiceNames = listChartServiceNames(context)
+  return replications
+    .filter((replication) => chartServiceNames.has(replication.to))
+    .map((replication) =>
+      reportTakenTarget(replication, describeHostServiceDeletion(context, replication.to)),
+    )
+}
+
+/**
+ * Lists the Services that the chart creates. If the caller cannot render the chart, only that of the control
+ * plane is known.
+ */
+function listChartServiceNames({
+  overrides,
+  release,
+  renderObjectsForOverrides,
+}: RuleContext): ReadonlySet<string> {
+  const renderedObjects = renderObjectsForOverrides?.(overrides) ?? []
+  const services = renderedObjects.filter(({ kind }) => kind === 'Service')
+  const renderedNames = services.map((service) => read.scalarAsString(service, ['metadata', 'name']))
+  return new Set([release.name, ...renderedNames])
+}
+
+function describeHostServiceDeletion({ values, release }: RuleContext, serviceName: string): string {
+  // With `setOwner`, the Service of the control plane owns the synced objects, so they are deleted with it.
+  const isOwnerSet = read.isTrue(values, splitDottedPath('experimental.syncSettings.setOwner'))
+  if (isOwnerSet && serviceName === release.name)
+    return t`${serviceName} is the Service of the control plane. vCluster deletes it whenever the source is missing, and with it all synced pods and volume claims.`
+  return describeDeletion(serviceName)
+}
+
+function checkTargetsInVirtualCluster(context: RuleContext): readonly RawFinding[] {
+  const hasDns = isFeatureEnabled(context.values, 'controlPlane.coredns')
+  const findings: RawFinding[] = []
+  for (const replication of listServiceReplications(context, 'fromHost')) {
+    const target = replication.to
+    if (target === 'default/kubernetes') {
+      findings.push({ ...reportTakenTarget(replication, describeDeletion(target)), severity: 'warning' })
+    } else if (target === 'kube-system/kube-dns' && hasDns) {
+      findings.push(
+        reportTakenTarget(replication, `${describeDeletion(target)} ${t`No pod starts without it.`}`),
+      )
+    }
+  }
+  return findings
+}
+
+function describeDeletion(serviceName: string): string {
+  return t`The Service ${serviceName} already exists. vCluster does not replace it, and deletes it whenever the source is missing.`
+}
+
+function reportTakenTarget(replication: Replication, message: string): RawFinding {
+  const targetPath = [...replication.path, 'to']
+  const maxPrefixLength = maxServiceNameLength - suggestedNameSuffix.length
+  const suggestedName = replication.to.slice(0, maxPrefixLength) + suggestedNameSuffix
+  return {
+    paths: [targetPath],
+    message,
+    fix: fix.toConfirm(t`Use ${suggestedName}`, editValue.set(targetPath, suggestedName)),
+  }
+}
+
+function checkRepeatedSources(context: RuleContext, direction: Direction): readonly RawFinding[] {
+  const replications = listServiceReplications(context, direction)
+  const effectiveReplications = new Set(keepLastForEachSource(replications))
+  return replications
+    .filter((replication) => replication.from !== '' && !effectiveReplications.has(replication))
+    .map((replication) => ({
+      paths: [replication.path],
+      message: t`This entry has no effect: only the last one for ${replication.from} is used.`,
+      fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, replication.path)),
+    }))
+}
+
+/** Reports each effective replication whose target an earlier one already has. */
+function checkRepeatedTargets(context: RuleContext, direction: Direction): readonly RawFinding[] {
+  const effectiveReplications = keepLastForEachSource(listServiceReplications(context, direction))
+  const repeatedIndexes = findDuplicateIndexes(effectiveReplications, (replication) => replication.to)
+  return effectiveReplications
+    .filter((replication, index) => replication.to !== '' && repeatedIndexes.has(index))
+    .map((replication) => ({
+      paths: [[...replication.path, 'to']],
+      message: t`${replication.to} is already the target of another entry, so it may not lead to ${replication.from}. Use another name.`,
+    }))
+}
+
+/** Returns the replications that take effect: a later one replaces an earlier one with the same source. */
+function keepLastForEachSource(replications: readonly Replication[]): readonly Replication[] {
+  const replicationsBySource = new Map<string, Replication>()
+  for (const replication of replications) {
+    replicationsBySource.set(replication.source, replication)
+  }
+  return [...replicationsBySource.values()]
+}
+
+function checkReferences(context: RuleContext, direction: Direction): readonly RawFinding[] {
+  const forms = referenceFormsByDirection[direction]
+  return listServiceReplications(context, direction).flatMap((replication) => [
+    ...checkReference([...replication.path, 'from'], replication.from, forms.source),
+    ...checkReference([...replication.path, 'to'], replication.to, forms.target),
+  ])
+}
+
+/**
+ * Reports a source or target that the control plane starts with, but that cannot be the name of a Service.
+ */
+function checkReference(path: Path, reference: string, forms: ReferenceForms): readonly RawFinding[] {
+  // The control plane exits on other forms, which the rule `start-refused` reports.
+  if (!hasAcceptedForm(reference, forms)) return []
+  if (hasValidNames(reference)) return []
+
+  const fieldName = path.at(-1) ?? ''
+  if (reference === '' && fieldName === 'to') {
+    // Seen with vCluster 0.36.1 on Kubernetes 1.34.3. For a Service without a name, its API server tries
+    // every address of the Service range, which blocks the creation of others.
+    const message = t`Without "to", vCluster sends a Service without a name. That can block the creation of Services in the whole host cluster, so set a name.`
+    return [{ paths: [path], message }]
+  }
+
+  const expectedForm = forms.allowsNamespace ? 'NAMESPACE/NAME' : 'NAME'
+  const message = t`"${reference}" in "${fieldName}" is not a Service name, so nothing is replicated. Use ${expectedForm}, with only lowercase letters, digits and hyphens.`
+  const repairedReference = repairReference(reference)
+  const isRepaired = hasAcceptedForm(repairedReference, forms) && hasValidNames(repairedReference)
+  if (!isRepaired) return [{ paths: [path], message }]
+  const repairFix = fix.toConfirm(t`Use ${repairedReference}`, editValue.set(path, repairedReference))
+  return [{ paths: [path], message, fix: repairFix }]
+}
+
+function hasAcceptedForm(reference: string, forms: ReferenceForms): boolean {
+  const partCount = reference.split('/').length
+  if (partCount === 1) return forms.allowsBareName
+  return partCount === 2 && forms.allowsNamespace
+}
+
+function hasValidNames(reference: string): boolean {
+  return reference.split('/').every((part) => parseDnsLabel(part).ok)
+}
+
+/** Corrects common mistakes. For example, `DB.team.svc:5432` becomes `team/db`. */
+function repairReference(reference: string): string {
+  const withoutPort = reference.trim().toLowerCase().replace(portSuffixPattern, '')
+  return withoutPort.replace(serviceDnsNamePattern, '$<namespace>/$<name>')
+}
+
+/**
+ * Reports targets whose name starts with a digit, unless the Kubernetes version of their cluster accepts
+ * that.
+ */
+function checkLeadingDigit(context: RuleContext, direction: Direction): readonly RawFinding[] {
+  const replications = listServiceReplications(context, direction).filter(
+    (replication) => hasValidNames(replication.to) && leadingDigitPattern.test(replication.to),
+  )
+  if (replications.length === 0) return []
+  const kubeMinor =
+    direction === 'toHost'
+      ? parseMinorNumber(context.cluster.kubeVersion)
+      : resolveTenantKubernetesVersion(context).minor
+  if (kubeMinor !== null && kubeMinor >= firstKubeMinorWithLeadingDigits) return []
+  return replications.map((replication) => ({
+    paths: [[...replication.path, 'to']],
+    severity: kubeMinor === null ? 'warning' : 'error',
+    message: t`Before Kubernetes 1.36, the name of a Service must start with a letter, so "${replication.to}" is not created.`,
+  }))
+}
+
+function replicationExample(
+  direction: Direction,
+  ...pairs: readonly (readonly [from: string, to: string])[]
+): RuleExample {
+  const entries = pairs.map(([from, to]) => ({ from, to }))
+  return {
+    release: { name: 'shop', namespace: 'team' },
+    overrides: { networking: { replicateServices: { [direction]: entries } } },
+  }
+}

@@ -10,7 +10,7 @@ import {
 } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { isSyncedFromHost, isFeatureEnabled, hasVirtualScheduler } from './host-sync.ts'
-import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
 
 // These rules report settings that do not do what their names suggest when the virtual cluster shares the
@@ -21,41 +21,17 @@ const classesToHostPath = splitDottedPath('sync.toHost.storageClasses.enabled')
 const classesFromHostPath = splitDottedPath('sync.fromHost.storageClasses.enabled')
 const claimSource = 'loft-sh/vcluster pkg/controllers/resources/persistentvolumeclaims/translate.go@v0.36.1'
 
-const syncsClaims = (values: JsonObject): boolean =>
-  isFeatureEnabled(values, 'sync.toHost.persistentVolumeClaims')
-
-/**
- * Checks whether the chart, or a role of the user, may let the control plane list the storage classes of the
- * host cluster.
- */
-function mayListClasses(values: JsonObject): boolean {
-  const clusterRolePath = splitDottedPath('rbac.clusterRole')
-  const grantedResources = ['extraRules', 'overwriteRules']
-    .flatMap((key) => read.objectList(values, [...clusterRolePath, key]))
-    .flatMap((rule) => read.list(rule, ['resources']))
-  return (
-    isSyncedFromHost(values, 'storageClasses') ||
-    read.isTrue(values, classesToHostPath) ||
-    hasVirtualScheduler(values) ||
-    read.switchAsString(values, [...clusterRolePath, 'enabled']) === 'false' ||
-    grantedResources.some((resource) => resource === 'storageclasses' || resource === '*')
-  )
-}
-
 /**
  * Add-ons that vCluster installs only on private nodes. The metrics server and ingress-nginx are not among
  * them.
  */
 const nodeAddOns = ['metallb', 'cni', 'kubeProxy', 'localPathProvisioner']
 
+// Data for the examples of the rules.
 const enabled = { enabled: true }
-const syncExample = (
-  toHost: JsonObject,
-  fromHost: JsonObject = {},
-  otherOverrides: JsonObject = {},
-): RuleExample => ({
-  overrides: { sync: { toHost, fromHost }, ...otherOverrides },
-})
+const classReaderRole = {
+  extraRules: [{ apiGroups: ['storage.k8s.io'], resources: ['storageclasses'], verbs: ['*'] }],
+}
 
 const rules: readonly Rule[] = [
   {
@@ -64,35 +40,26 @@ const rules: readonly Rule[] = [
     title: 'Synced volumes need storage classes',
     why: 'With this sync, the control plane looks up the storage class of each PersistentVolumeClaim in the host cluster. The chart allows that only if classes are synced too.',
     docs: [claimSource, 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'],
-    check: ({ values }) =>
-      read.isTrue(values, volumeSyncPath) && syncsClaims(values) && !mayListClasses(values)
-        ? [
-            {
-              paths: [volumeSyncPath, classesFromHostPath],
-              message: t`A volume claim that names a class will stay Pending without an event, because the control plane cannot list the classes of the host cluster.`,
-              fix: fix.toConfirm(
-                t`Sync the storage classes of the host cluster`,
-                editValue.set(classesFromHostPath, true),
-              ),
-            },
-          ]
-        : [],
+    check: checkVolumesWithoutClasses,
     examples: {
-      bad: [syncExample({ persistentVolumes: enabled })],
+      bad: [{ overrides: { sync: { toHost: { persistentVolumes: enabled }, fromHost: {} } } }],
       good: [
-        syncExample({ persistentVolumes: enabled }, { storageClasses: enabled }),
-        syncExample({ persistentVolumes: enabled, storageClasses: enabled }),
-        syncExample(
-          { persistentVolumes: enabled },
-          {},
-          {
-            rbac: {
-              clusterRole: {
-                extraRules: [{ apiGroups: ['storage.k8s.io'], resources: ['storageclasses'], verbs: ['*'] }],
-              },
-            },
+        {
+          overrides: {
+            sync: { toHost: { persistentVolumes: enabled }, fromHost: { storageClasses: enabled } },
           },
-        ),
+        },
+        {
+          overrides: {
+            sync: { toHost: { persistentVolumes: enabled, storageClasses: enabled }, fromHost: {} },
+          },
+        },
+        {
+          overrides: {
+            sync: { toHost: { persistentVolumes: enabled }, fromHost: {} },
+            rbac: { clusterRole: classReaderRole },
+          },
+        },
       ],
     },
   },
@@ -102,25 +69,10 @@ const rules: readonly Rule[] = [
     title: 'Tenants cannot name host storage classes',
     why: 'While storage classes are synced to the host cluster, vCluster rewrites the class name of every PersistentVolumeClaim.',
     docs: [claimSource],
-    check: ({ values }) =>
-      read.isTrue(values, classesToHostPath) &&
-      syncsClaims(values) &&
-      !isSyncedFromHost(values, 'storageClasses')
-        ? [
-            {
-              paths: [classesToHostPath, classesFromHostPath],
-              message: t`A volume claim stays Pending if its class exists only in the host cluster.`,
-              fix: fix.toConfirm(
-                t`Sync the storage classes of the host cluster`,
-                editValue.unset(classesToHostPath),
-                editValue.set(classesFromHostPath, true),
-              ),
-            },
-          ]
-        : [],
+    check: checkHiddenHostClasses,
     examples: {
-      bad: [syncExample({ storageClasses: enabled })],
-      good: [syncExample({}, { storageClasses: enabled })],
+      bad: [{ overrides: { sync: { toHost: { storageClasses: enabled }, fromHost: {} } } }],
+      good: [{ overrides: { sync: { toHost: {}, fromHost: { storageClasses: enabled } } } }],
     },
   },
   {
@@ -131,23 +83,13 @@ const rules: readonly Rule[] = [
     why: 'On shared nodes, the host cluster provides load balancers, the pod network and volumes.',
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/deploy.mdx'],
     check({ values, overrides, catalog, placeholderPaths }) {
-      const mayBePrivate =
-        getAtPath(overrides, splitDottedPath('controlPlane.standalone')) !== undefined ||
-        placeholderPaths.some((path) => isPathPrefix(path, ['privateNodes', 'enabled']))
-      if (mayBePrivate) return []
-      return nodeAddOns.flatMap((name): RawFinding[] => {
-        const path = ['deploy', name]
-        if (isSameJson(getAtPath(values, path), getAtPath(catalog.defaults, path))) return []
-        return [
-          {
-            paths: [path],
-            // The other add-ons are on by default, and nobody misses them on shared nodes.
-            ...(name === 'metallb' && isFeatureEnabled(values, 'deploy.metallb') && { severity: 'warning' }),
-            message: t`${formatPath(path)} has no effect on shared nodes, where vCluster does not install it.`,
-            fix: fix.toConfirm(t`Remove ${formatPath(path)}`, editValue.unset(path)),
-          },
-        ]
-      })
+      // Standalone has no host cluster whose nodes it could share.
+      const mayBeStandalone = getAtPath(overrides, splitDottedPath('controlPlane.standalone')) !== undefined
+      const isNodeModeFilledLater = placeholderPaths.some((path) =>
+        isPathPrefix(path, ['privateNodes', 'enabled']),
+      )
+      if (mayBeStandalone || isNodeModeFilledLater) return []
+      return nodeAddOns.flatMap((addOnKey) => checkAddOn({ values, catalog }, addOnKey))
     },
     examples: {
       bad: [
@@ -163,3 +105,76 @@ const rules: readonly Rule[] = [
 ]
 
 export const syncSideEffectRules = rules.map(skipWithPrivateNodes)
+
+function checkVolumesWithoutClasses({ values }: RuleContext): readonly RawFinding[] {
+  if (!read.isTrue(values, volumeSyncPath) || !syncsClaims(values)) return []
+  if (mayListHostClasses(values)) return []
+  return [
+    {
+      paths: [volumeSyncPath, classesFromHostPath],
+      message: t`A volume claim that names a class will stay Pending without an event, because the control plane cannot list the classes of the host cluster.`,
+      fix: fix.toConfirm(
+        t`Sync the storage classes of the host cluster`,
+        editValue.set(classesFromHostPath, true),
+      ),
+    },
+  ]
+}
+
+/**
+ * Checks whether the chart, or a role of the user, may let the control plane list the storage classes of the
+ * host cluster.
+ */
+function mayListHostClasses(values: JsonObject): boolean {
+  const isGrantedByChart =
+    isSyncedFromHost(values, 'storageClasses') ||
+    read.isTrue(values, classesToHostPath) ||
+    hasVirtualScheduler(values)
+  if (isGrantedByChart) return true
+
+  const clusterRolePath = splitDottedPath('rbac.clusterRole')
+  // A user who disables the ClusterRole of the chart provides another one, which we cannot see.
+  const hasExternalRole = read.switchAsString(values, [...clusterRolePath, 'enabled']) === 'false'
+  if (hasExternalRole) return true
+
+  const grantedResources = ['extraRules', 'overwriteRules']
+    .flatMap((key) => read.objectList(values, [...clusterRolePath, key]))
+    .flatMap((rule) => read.list(rule, ['resources']))
+  return grantedResources.includes('storageclasses') || grantedResources.includes('*')
+}
+
+function checkHiddenHostClasses({ values }: RuleContext): readonly RawFinding[] {
+  const areClassNamesRewritten = read.isTrue(values, classesToHostPath) && syncsClaims(values)
+  if (!areClassNamesRewritten || isSyncedFromHost(values, 'storageClasses')) return []
+  return [
+    {
+      paths: [classesToHostPath, classesFromHostPath],
+      message: t`A volume claim stays Pending if its class exists only in the host cluster.`,
+      fix: fix.toConfirm(
+        t`Sync the storage classes of the host cluster`,
+        editValue.unset(classesToHostPath),
+        editValue.set(classesFromHostPath, true),
+      ),
+    },
+  ]
+}
+
+function syncsClaims(values: JsonObject): boolean {
+  return isFeatureEnabled(values, 'sync.toHost.persistentVolumeClaims')
+}
+
+/** Reports an add-on whose settings differ from the chart defaults. */
+function checkAddOn(
+  { values, catalog }: Pick<RuleContext, 'values' | 'catalog'>,
+  addOnKey: string,
+): readonly RawFinding[] {
+  const path = ['deploy', addOnKey]
+  if (isSameJson(getAtPath(values, path), getAtPath(catalog.defaults, path))) return []
+  const message = t`${formatPath(path)} has no effect on shared nodes, where vCluster does not install it.`
+  const removeFix = fix.toConfirm(t`Remove ${formatPath(path)}`, editValue.unset(path))
+  // Someone who enables MetalLB expects load balancers, so that is a warning. The other add-ons are on by
+  // default, and nobody misses them on shared nodes.
+  const isMetallbRequested = addOnKey === 'metallb' && isFeatureEnabled(values, 'deploy.metallb')
+  if (isMetallbRequested) return [{ paths: [path], severity: 'warning', message, fix: removeFix }]
+  return [{ paths: [path], message, fix: removeFix }]
+}

@@ -10,10 +10,15 @@ import { reportStartupRejections } from '../values/startup-rejected.ts'
 // These rules report sync settings with which the control plane exits at startup: invalid custom resources,
 // and classes that are synced both to and from the host cluster.
 
-const toHostExample = (resource: JsonObject, otherOverrides: JsonObject = {}): RuleExample =>
-  ruleExample.syncToHost({ customResources: { 'certificates.cert-manager.io': resource } }, otherOverrides)
-const fromHostExample = (resource: JsonObject): RuleExample =>
-  ruleExample.syncFromHost({ customResources: { 'teams.example.com': resource } })
+/** Classes that must not be synced in both directions, and the rule that reports it. */
+interface OneWayClasses {
+  readonly ruleId: string
+  /** The key in `sync.toHost` and `sync.fromHost`. */
+  readonly syncKey: string
+  readonly displayName: string
+  readonly describeConflict: () => string
+  readonly versions: NonNullable<Rule['versions']>
+}
 
 export const syncCustomResourcesRule: Rule = {
   id: 'sync-customresources',
@@ -45,56 +50,70 @@ export const syncCustomResourcesRule: Rule = {
   },
 }
 
-/** Builds a rule that reports a kind, such as `storageClasses`, that is synced in both directions. */
-function buildBothDirectionsRule(
-  id: string,
-  kind: string,
-  displayName: string,
-  describeClash: () => string,
-  firstChartVersion?: string,
-): Rule {
-  const toHostPath = splitDottedPath(`sync.toHost.${kind}.enabled`)
-  const fromHostPath = splitDottedPath(`sync.fromHost.${kind}.enabled`)
-  const enableSync = (direction: 'toHost' | 'fromHost') => ({ [direction]: { [kind]: { enabled: true } } })
+export const syncDirectionRules: readonly Rule[] = [
+  buildBothDirectionsRule({
+    ruleId: 'sync-priorityclass-both',
+    syncKey: 'priorityClasses',
+    displayName: 'Priority classes',
+    describeConflict: () => t`Priority classes are synced both to and from the host cluster.`,
+    versions: { from: '0.21' },
+  }),
+  buildBothDirectionsRule({
+    ruleId: 'sync-storageclass-both',
+    syncKey: 'storageClasses',
+    displayName: 'Storage classes',
+    describeConflict: () => t`Storage classes are synced both to and from the host cluster.`,
+    versions: {},
+  }),
+]
+
+function buildBothDirectionsRule({
+  ruleId,
+  syncKey,
+  displayName,
+  describeConflict,
+  versions,
+}: OneWayClasses): Rule {
+  const toHostPath = splitDottedPath(`sync.toHost.${syncKey}.enabled`)
+  const fromHostPath = splitDottedPath(`sync.fromHost.${syncKey}.enabled`)
+  const enabledSync = { [syncKey]: { enabled: true } }
   return {
-    id,
+    id: ruleId,
     severity: 'error',
-    versions: firstChartVersion === undefined ? {} : { from: firstChartVersion },
+    versions,
     title: `${displayName} can be synced in one direction only`,
     why: 'Sync them either from the host cluster or to it. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
-    check: ({ values }) =>
-      read.isTrue(values, toHostPath) && read.switchAsString(values, fromHostPath) === 'true'
-        ? [
-            {
-              paths: [toHostPath, fromHostPath],
-              message: describeClash(),
-              fix: fix.toConfirm(t`Sync them from the host cluster`, editValue.set(toHostPath, false)),
-              alternatives: [
-                fix.toConfirm(t`Sync them to the host cluster`, editValue.set(fromHostPath, false)),
-              ],
-            },
-          ]
-        : [],
+    check({ values }) {
+      const isEnabledToHost = read.isTrue(values, toHostPath)
+      // This switch can also be a string. `auto` is no conflict.
+      const isEnabledFromHost = read.switchAsString(values, fromHostPath) === 'true'
+      if (!isEnabledToHost || !isEnabledFromHost) return []
+      return [
+        {
+          paths: [toHostPath, fromHostPath],
+          message: describeConflict(),
+          fix: fix.toConfirm(t`Sync them from the host cluster`, editValue.set(toHostPath, false)),
+          alternatives: [fix.toConfirm(t`Sync them to the host cluster`, editValue.set(fromHostPath, false))],
+        },
+      ]
+    },
     examples: {
-      bad: [{ overrides: { sync: { ...enableSync('toHost'), ...enableSync('fromHost') } } }],
-      good: [{ overrides: { sync: enableSync('toHost') } }, {}],
+      bad: [{ overrides: { sync: { toHost: enabledSync, fromHost: enabledSync } } }],
+      good: [{ overrides: { sync: { toHost: enabledSync } } }, {}],
     },
   }
 }
 
-export const syncDirectionRules: readonly Rule[] = [
-  buildBothDirectionsRule(
-    'sync-priorityclass-both',
-    'priorityClasses',
-    'Priority classes',
-    () => t`Priority classes are synced both to and from the host cluster.`,
-    '0.21',
-  ),
-  buildBothDirectionsRule(
-    'sync-storageclass-both',
-    'storageClasses',
-    'Storage classes',
-    () => t`Storage classes are synced both to and from the host cluster.`,
-  ),
-]
+// Builders for the examples of the rules. The empty example, `{}`, stands for the chart defaults.
+
+function toHostExample(resource: JsonObject, otherOverrides: JsonObject = {}): RuleExample {
+  return ruleExample.syncToHost(
+    { customResources: { 'certificates.cert-manager.io': resource } },
+    otherOverrides,
+  )
+}
+
+function fromHostExample(resource: JsonObject): RuleExample {
+  return ruleExample.syncFromHost({ customResources: { 'teams.example.com': resource } })
+}

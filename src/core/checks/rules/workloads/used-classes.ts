@@ -17,14 +17,14 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // for the rules about storage.
 
 /** The storage class that a volume claim gets. */
-interface UsedClass {
+interface EffectiveStorageClass {
   /**
-   * The class that the claim names. If it names none, this has the name of the default class, as far as that
-   * is known.
+   * Where the claim sets its class. If it sets none, `className` is the default class, as far as that is
+   * known.
    */
   readonly claimClass: StorageClassSetting
   readonly kind: StorageKind | null
-  /** False if the kind is guessed from the name. */
+  /** False only if the kind is a weak guess from the name of the class. */
   readonly isSure: boolean
   /** The class as the host cluster has it, or null if that is not known or it does not exist. */
   readonly hostClass: HostStorageClass | null
@@ -34,39 +34,56 @@ interface UsedClass {
  * Lists the storage class of each volume claim. The default class comes from the facts about the host
  * cluster, or else from its platform.
  */
-export function resolveStorageClasses(context: RuleContext): readonly UsedClass[] {
-  const { host, cluster } = context
-  // kind runs on one computer, so its default class needs no advice.
-  const platformDefaultClass =
-    host?.storageClasses || cluster.platform === 'kind'
-      ? null
-      : getPlatformFacts(cluster.platform).defaultClass
-  return listStorageClassSettings(context).map((claim) => {
-    const hostClass = findHostStorageClass(claim.className, host)
-    const statedOrDefaultName = claim.className || (platformDefaultClass ?? '')
-    const name = hostClass?.name ?? statedOrDefaultName
-    const guess = name === '' ? null : classifyStorageClass(name, cluster.platform)
-    return {
-      claimClass: { ...claim, className: name },
-      kind: hostClass?.disk ?? guess?.kind ?? null,
-      isSure: Boolean(hostClass?.disk) || guess?.confidence !== 'low',
-      hostClass,
-    }
-  })
+export function resolveStorageClasses(context: RuleContext): readonly EffectiveStorageClass[] {
+  const assumedDefaultName = getAssumedDefaultClassName(context)
+  return listStorageClassSettings(context).map((setting) =>
+    resolveClass(context, setting, assumedDefaultName),
+  )
+}
+
+/** Returns the usual default class of the platform, or an empty string if none should be assumed. */
+function getAssumedDefaultClassName({ host, cluster }: RuleContext): string {
+  const areRealClassesKnown = Boolean(host?.storageClasses)
+  // The tool "kind" runs a cluster on one computer, so its default class needs no advice.
+  const isLocalTestCluster = cluster.platform === 'kind'
+  if (areRealClassesKnown || isLocalTestCluster) return ''
+  return getPlatformFacts(cluster.platform).defaultClass ?? ''
+}
+
+function resolveClass(
+  { host, cluster }: RuleContext,
+  setting: StorageClassSetting,
+  assumedDefaultName: string,
+): EffectiveStorageClass {
+  // For an empty name, this finds the default class of the host cluster.
+  const hostClass = findHostStorageClass(setting.className, host)
+  let className = setting.className
+  if (hostClass) className = hostClass.name
+  else if (className === '') className = assumedDefaultName
+
+  const kindOnHost = hostClass?.disk
+  const guessFromName = className === '' ? null : classifyStorageClass(className, cluster.platform)
+  const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'
+  return {
+    claimClass: { ...setting, className },
+    kind: kindOnHost ?? guessFromName?.kind ?? null,
+    isSure: !isWeakGuess,
+    hostClass,
+  }
 }
 
 /**
- * Builds a fix that uses a better class of the host cluster or its platform. It needs confirmation, because
- * the class of an existing volume cannot be changed.
+ * Builds the `fix` field of a finding, which switches to a better class of the host cluster or its platform.
+ * The result is `{}` if there is none. The fix needs confirmation, because the class of an existing volume
+ * cannot be changed.
  */
 export function buildReplaceClassFix(
   { path, className }: StorageClassSetting,
   context: RuleContext,
 ): Pick<RawFinding, 'fix'> {
   const recommendedClass = recommendStorageClass(context, className)
-  return recommendedClass === null || recommendedClass === className
-    ? {}
-    : { fix: fix.toConfirm(t`Use ${recommendedClass}`, editValue.set(path, recommendedClass)) }
+  if (recommendedClass === null || recommendedClass === className) return {}
+  return { fix: fix.toConfirm(t`Use ${recommendedClass}`, editValue.set(path, recommendedClass)) }
 }
 
 /**
@@ -74,7 +91,8 @@ export function buildReplaceClassFix(
  * better class.
  */
 export function formatBetterClassHint(context: RuleContext, currentClass: string): string {
-  const recommendedClass = context.host?.storageClasses ? recommendStorageClass(context, currentClass) : null
+  if (!context.host?.storageClasses) return ''
+  const recommendedClass = recommendStorageClass(context, currentClass)
   return recommendedClass === null ? '' : ` ${t`Use ${recommendedClass}`}.`
 }
 
@@ -83,10 +101,15 @@ export function formatStorageClassAdvice(context: RuleContext, currentClass: str
   const { host, cluster } = context
   const recommendedClass = recommendStorageClass(context, currentClass)
   if (recommendedClass !== null) return `${t`Use ${recommendedClass}`}.`
-  const driver = cluster.platform === 'eks' || host?.csiDrivers ? detectEbsDriver(host) : null
+
+  // EKS Auto Mode needs a class for its own driver. Outside a stated EKS cluster, only the list of drivers is
+  // trusted to reveal it.
+  const canDetectEbsDriver = cluster.platform === 'eks' || Boolean(host?.csiDrivers)
+  const driver = canDetectEbsDriver ? detectEbsDriver(host) : null
   if (driver === cloudDiskDrivers.ebsAutoMode) return `${t`Create a storage class for the driver ${driver}`}.`
+
   // Machines that cannot attach Persistent Disks (`pd-ssd`) need Hyperdisk.
-  return host && findIncompatibleMachines('pd-ssd', host).machines.length > 0
-    ? t`Create a storage class with the disk type ${hyperdiskClassName}.`
-    : `${t`Create a storage class`}.`
+  const needsHyperdisk = host && findIncompatibleMachines('pd-ssd', host).machines.length > 0
+  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskClassName}.`
+  return `${t`Create a storage class`}.`
 }

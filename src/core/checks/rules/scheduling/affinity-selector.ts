@@ -1,0 +1,119 @@
+import { t } from '../../../../i18n/index.ts'
+import {
+  type AffinityTerm,
+  listAffinityTerms,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling.ts'
+import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
+import { isObject } from '../../../text/json.ts'
+import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
+import type { Rule, RuleContext, Fix, RawFinding } from '../../engine/rule.ts'
+import { editList, fix } from '../../engine/fixes.ts'
+import { chooseFixSelector } from './keep-apart.ts'
+import { formatSelectorForMessage } from '../../engine/wording.ts'
+import { survivesNodeFailure } from './worst-placement.ts'
+import type { Path } from '../../../text/json.ts'
+import {
+  buildPreferredTerms,
+  buildRequiredTerms,
+  controlPlaneAffinityExample,
+  controlPlaneExampleLabels,
+  etcdAntiAffinityExample,
+} from './affinity-examples.ts'
+
+// A pod anti-affinity term keeps the pods of a workload (the control plane, etcd or CoreDNS) apart only if
+// its label selector matches those pods. This rule reports terms that select other pods.
+
+export const affinitySelectorRule: Rule = {
+  id: 'affinity-selector-mismatch',
+  severity: 'warning',
+  title: 'Anti-affinity rule does not match its own pods',
+  why: 'The selector must match the labels of the pods. Labels under "labels" go on the workload object; only "pods.labels" reach the pods.',
+  docs: [
+    'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1',
+    'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
+  ],
+  check: checkSelectors,
+  examples: {
+    bad: [
+      controlPlaneAffinityExample(buildRequiredTerms({ app: 'vcluster', release: 'other' })),
+      controlPlaneAffinityExample(buildPreferredTerms({ 'app.kubernetes.io/name': 'vcluster' })),
+      etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster' })),
+      controlPlaneAffinityExample(buildRequiredTerms({ app: 'other' }), { replicas: 1 }),
+      ...[1, 2].map((nodes) => ({
+        ...controlPlaneAffinityExample(buildRequiredTerms({ app: 'other' }), { replicas: 2 }),
+        cluster: { nodes },
+      })),
+    ],
+    good: [
+      controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)),
+      controlPlaneAffinityExample(buildPreferredTerms({ app: 'vcluster' })),
+      etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd', release: 'my-vcluster' })),
+    ],
+  },
+}
+
+/** Checks whether the label selector of a term matches the pods of the workload that has the term. */
+export function isSelectingOwnPods(term: AffinityTerm): boolean {
+  const labelSelector = getAtPath(term.podAffinityTerm, ['labelSelector'])
+  return matchesLabelSelector(labelSelector, term.workload.podLabels)
+}
+
+function checkSelectors(context: RuleContext): readonly RawFinding[] {
+  const safelySpreadWorkloads = listWorkloadsWithPaths(context).filter((workload) =>
+    survivesNodeFailure(context, workload),
+  )
+  return listAffinityTerms(context)
+    .filter(isAntiAffinityToOtherPods)
+    .map((term) => {
+      let finding: RawFinding = {
+        paths: [[...term.path, ...getSelectorPathInEntry(term)]],
+        message: describeMismatch(term),
+      }
+      // If other settings already keep the pods apart, the term may be meant to keep other pods away.
+      if (safelySpreadWorkloads.includes(term.workload)) finding = { ...finding, severity: 'info' }
+      if (wouldLeavePodsPending(context, term)) return finding
+      return { ...finding, fix: buildSelectOwnPodsFix(context, term) }
+    })
+}
+
+function isAntiAffinityToOtherPods(term: AffinityTerm): boolean {
+  return term.kind === 'podAntiAffinity' && isObject(term.podAffinityTerm) && !isSelectingOwnPods(term)
+}
+
+/**
+ * An entry of the required list has the selector itself, and one of the preferred list has it a level deeper.
+ */
+function getSelectorPathInEntry({ isRequired }: AffinityTerm): Path {
+  return isRequired ? ['labelSelector'] : ['podAffinityTerm', 'labelSelector']
+}
+
+function describeMismatch({ podAffinityTerm, workload }: AffinityTerm): string {
+  const matchLabels = read.object(podAffinityTerm, ['labelSelector', 'matchLabels'])
+  const hasMatchLabels = Object.keys(matchLabels).length > 0
+  const selectorText = hasMatchLabels ? formatSelectorForMessage(matchLabels) : t`other labels`
+  const podLabelsText = formatSelectorForMessage(workload.chartPodLabels)
+  return t`The rule selects ${selectorText}, but the ${workload.podsDisplayName} have ${podLabelsText}, so it has no effect.`
+}
+
+/**
+ * Checks whether the host cluster is known to have too few nodes for the term, once that selects the right
+ * pods.
+ */
+function wouldLeavePodsPending({ cluster }: RuleContext, term: AffinityTerm): boolean {
+  const nodeCount = cluster.nodes
+  const needsNodePerPod = term.isRequired && term.topologyKey === 'kubernetes.io/hostname'
+  return needsNodePerPod && nodeCount !== null && term.workload.replicas > nodeCount
+}
+
+function buildSelectOwnPodsFix(context: RuleContext, term: AffinityTerm): Fix {
+  const matchLabels = chooseFixSelector(context, term.workload)
+  const { path, listEntry } = term
+  const changedEntry = isObject(listEntry)
+    ? setAtPath(listEntry, getSelectorPathInEntry(term), { matchLabels })
+    : listEntry
+  return fix.safe(
+    t`Select ${formatSelectorForMessage(matchLabels)}`,
+    editList.replace(context, path, changedEntry),
+  )
+}
