@@ -185,7 +185,7 @@ function listSafePlaces(
   return places.filter((place) => {
     const reach = sharing.findReach(place, change)
     if (reach.unintended === 'none') return true
-    if (reach.unintended === 'others') return false
+    if (reach.unintended === 'forbidden') return false
     // The change would also affect releases that have no installer, such as drafts. That is accepted if one
     // edit serves several clusters, or if there is no better place.
     const servesSeveralClusters = reach.intendedCount > 1

@@ -6,8 +6,7 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type DesiredClusterState, listClustersInFiles, mergeKeepingWrittenDefaults } from './write-back.ts'
 
-// Derives from the plan of a change what the user's files must contain after each of its upgrades. The
-// "members" of a change are the virtual clusters that get it.
+// Derives from the plan of a change what the user's files must contain after each of its upgrades.
 
 /** A virtual cluster that gets the change, with its plan. */
 export interface ClusterUpgradePlan {
@@ -16,57 +15,56 @@ export interface ClusterUpgradePlan {
   readonly plan: Plan
 }
 
-/**
- * Lists the values and chart version that each member should have after an upgrade. Members whose plan lacks
- * that upgrade are left out.
- */
+/** Lists the values and chart version that each virtual cluster should have after an upgrade. Clusters whose plan lacks that upgrade are left out. */
 export async function listDesiredStates(
   upgradeId: string,
   files: readonly NamedFile[],
-  members: readonly ClusterUpgradePlan[],
+  clusterPlans: readonly ClusterUpgradePlan[],
 ): Promise<readonly DesiredClusterState[]> {
+  const clustersInFiles = await listClustersInFiles(files)
   const valuesByLabel = new Map(
-    (await listClustersInFiles(files)).map(({ uniqueLabel, importedRelease }) => [
-      uniqueLabel,
-      importedRelease.values,
-    ]),
+    clustersInFiles.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease.values]),
   )
-  return members.flatMap(({ cluster, input, plan }) => {
-    const target = plan.upgrades.find((upgrade) => upgrade.id === upgradeId)?.to
-    if (!target) return []
-    // With a plain values file, only the Helm command has the version.
-    const isVersionInFiles = cluster.importedRelease.declaredChart !== null || !input.installer.valuesFiles
-    const changesVersion =
-      isVersionInFiles && target.catalog.chartVersion !== input.runningRelease.catalog.chartVersion
-    // A mark is for a `part` of a text, or else for the whole value.
-    const textsMarkedNotSecret = listCurrentMarks(input.config).map(
-      ({ part, value }) => part ?? String(value),
-    )
-    return [
-      {
-        label: cluster.uniqueLabel,
-        allowedSecrets: textsMarkedNotSecret,
-        values: computeValuesToWrite(valuesByLabel.get(cluster.uniqueLabel) ?? {}, input, target),
-        version: changesVersion ? target.catalog.chartVersion : undefined,
-      },
-    ]
-  })
+  const desiredStates: DesiredClusterState[] = []
+  for (const clusterPlan of clusterPlans) {
+    const { cluster, input: planInput, plan } = clusterPlan
+    const upgradedRelease = plan.upgrades.find((upgrade) => upgrade.id === upgradeId)?.to
+    if (!upgradedRelease) continue
+    const valuesInFiles = valuesByLabel.get(cluster.uniqueLabel) ?? {}
+    desiredStates.push({
+      label: cluster.uniqueLabel,
+      allowedSecrets: listTextsMarkedNotSecret(planInput),
+      values: computeValuesToWrite(valuesInFiles, planInput, upgradedRelease),
+      version: findVersionToWrite(clusterPlan, upgradedRelease.catalog.chartVersion),
+    })
+  }
+  return desiredStates
 }
 
-/**
- * Returns the values that the files must have to reach `target`. Plans omit settings that equal a chart
- * default. If the user has typed such a value into the form, its line gets that value instead of being
- * removed.
- */
+/** Returns all values that the files must have after an upgrade. Plans omit settings that equal a chart default. If the user has typed such a value into the form, its line gets that value instead of being removed. */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,
-  { config, newRelease }: PlanInput,
-  target: RenderedRelease,
+  { config, newRelease: finalRelease }: PlanInput,
+  upgradedRelease: RenderedRelease,
 ): JsonObject {
-  const isFormState =
-    target.catalog.minor === newRelease.catalog.minor && isSameJson(target.overrides, newRelease.overrides)
-  return mergeKeepingWrittenDefaults(
-    valuesInFiles,
-    isFormState ? { ...target, overrides: config.overrides } : target,
-  )
+  const reachesFinalRelease =
+    upgradedRelease.catalog.minor === finalRelease.catalog.minor &&
+    isSameJson(upgradedRelease.overrides, finalRelease.overrides)
+  const releaseToWrite = reachesFinalRelease ? { ...upgradedRelease, overrides: config.overrides } : upgradedRelease
+  return mergeKeepingWrittenDefaults(valuesInFiles, releaseToWrite)
+}
+
+/** Returns `upgradedVersion`, or undefined if the files need no new chart version. */
+function findVersionToWrite({ cluster, input: planInput }: ClusterUpgradePlan, upgradedVersion: string): string | undefined {
+  const isInstalledFromValuesFiles = Boolean(planInput.installer.valuesFiles)
+  const isVersionOnlyInHelmCommand = isInstalledFromValuesFiles && cluster.importedRelease.declaredChart === null
+  if (isVersionOnlyInHelmCommand) return undefined
+  const runningVersion = planInput.runningRelease.catalog.chartVersion
+  return upgradedVersion === runningVersion ? undefined : upgradedVersion
+}
+
+/** Lists the texts that look like secrets, but that the user has marked "Not a secret". Each is a part of a value, or a whole value. */
+function listTextsMarkedNotSecret({ config }: PlanInput): readonly string[] {
+  const notSecretMarks = listCurrentMarks(config)
+  return notSecretMarks.map(({ part, value }) => part ?? String(value))
 }

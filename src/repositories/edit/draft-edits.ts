@@ -15,11 +15,11 @@ import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
 import { isWritableFile } from './places.ts'
 
-// Drafts the new texts of the user's files for one attempt of `computeEditedFiles`, which then verifies them.
-// A task is "blocked" if any of its changes cannot be written.
+// Drafts new texts for the user's files. A setting can often be written to several files, such as a Kustomize base or its overlay. `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong, it asks for another draft, which tries the next candidate.
 
-/** Why one setting cannot be written. A null path stands for the chart version. */
+/** Why one setting, or the chart version, cannot be written. */
 export interface SettingObstacle {
+  /** Null for the chart version. */
   readonly path: Path | null
   readonly obstacle: EditObstacle
 }
@@ -31,139 +31,156 @@ export interface ChosenFile {
 }
 
 interface Draft {
+  /** The new text of each edited file. */
   readonly textByFile: Map<NamedFile, string>
-  /** A task without obstacles is blocked because its edits gave a wrong result. */
+  /** The tasks that cannot be written completely, and are therefore left out of the texts. */
   readonly obstaclesByBlockedTask: Map<ClusterEditTask, readonly SettingObstacle[]>
 }
 
-/**
- * How many choices of places to try for one virtual cluster. Few, because each attempt evaluates all files
- * again.
- */
-const maxAttempts = 4
+/** What can and cannot be written of one task. */
+interface TaskEdits {
+  readonly edits: FileEdit[]
+  readonly settingFiles: ChosenFile[]
+  readonly obstacles: SettingObstacle[]
+}
 
-/** Edits the files for the current attempt of each task. */
+/** The limit is low, because all files are evaluated again after each attempt. */
+const maxAttemptsPerTask = 4
+
+/** A task whose earlier edits gave wrong values is blocked without obstacles, because no single setting is to blame. */
+const noObstacleToBlame: readonly SettingObstacle[] = []
+
+/** Returns the edited texts for all tasks that can be written, and the reasons why the others cannot. */
 export async function draftEdits(
   sharing: FileSharing,
-  attemptByTask: ReadonlyMap<ClusterEditTask, number>,
+  failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
 ): Promise<Draft> {
-  const { textByFile, obstaclesByBlockedTask } = draftKeyAndLineEdits(sharing, attemptByTask)
-
-  for (const [task, obstacles] of obstaclesByBlockedTask) {
-    if (!mayRewriteWholeFile(task, obstacles)) continue
-    const { file } = task.cluster
-    const text = await rewriteSingleFile(task, textByFile.get(file) ?? file.text)
-    if (text === null) continue
-    textByFile.set(file, text)
-    obstaclesByBlockedTask.delete(task)
-  }
-
-  // Block the tasks that would put a secret into Git.
-  for (const task of attemptByTask.keys()) {
-    if (obstaclesByBlockedTask.has(task)) continue
-    const obstacles = findExposedSettings(task, textByFile).map((path) => ({
-      path,
-      obstacle: 'secret' as const,
-    }))
-    if (obstacles.length > 0) obstaclesByBlockedTask.set(task, obstacles)
-  }
-  return { textByFile, obstaclesByBlockedTask }
+  const draft = draftInPlaceEdits(sharing, failedAttemptsByTask)
+  await unblockTasksByRewriting(draft)
+  blockTasksThatExposeSecrets(draft, failedAttemptsByTask.keys())
+  return draft
 }
 
-function draftKeyAndLineEdits(
-  sharing: FileSharing,
-  attemptByTask: ReadonlyMap<ClusterEditTask, number>,
-): Draft {
-  const obstaclesByBlockedTask: Draft['obstaclesByBlockedTask'] = new Map()
+/** Lists the file into which we would write each setting of a task, where there is one. */
+export function listChosenFiles(task: ClusterEditTask, sharing: FileSharing): readonly ChosenFile[] {
+  const failedAttemptCount = 0
+  return chooseTaskEdits(task, sharing, failedAttemptCount).settingFiles
+}
+
+/** Changes only the YAML keys and lines that set the affected values. */
+function draftInPlaceEdits(sharing: FileSharing, failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>): Draft {
+  const draft: Draft = { textByFile: new Map(), obstaclesByBlockedTask: new Map() }
   const editsByFile = new Map<NamedFile, FileEdit[]>()
-  for (const [task, attempt] of attemptByTask) {
-    const { edits, obstacles } = chooseTaskEdits(task, sharing, attempt)
-    if (attempt >= maxAttempts || obstacles.length > 0) {
-      // After the first attempt, the real cause is a wrong result, so no obstacle is reported.
-      obstaclesByBlockedTask.set(task, attempt > 0 ? [] : obstacles)
+  for (const [task, failedAttemptCount] of failedAttemptsByTask) {
+    const { edits, obstacles } = chooseTaskEdits(task, sharing, failedAttemptCount)
+    const isBlocked = failedAttemptCount >= maxAttemptsPerTask || obstacles.length > 0
+    if (isBlocked) {
+      const hadWrongResult = failedAttemptCount > 0
+      draft.obstaclesByBlockedTask.set(task, hadWrongResult ? noObstacleToBlame : obstacles)
       continue
     }
-    for (const { edit } of edits) editsByFile.set(edit.file, [...(editsByFile.get(edit.file) ?? []), edit])
+    for (const edit of edits) {
+      const earlierEdits = editsByFile.get(edit.file) ?? []
+      editsByFile.set(edit.file, [...earlierEdits, edit])
+    }
   }
-  const textByFile = new Map([...editsByFile].map(([file, edits]) => [file, applyFileEdits(file, edits)]))
-  return { textByFile, obstaclesByBlockedTask }
+  for (const [file, edits] of editsByFile) {
+    draft.textByFile.set(file, applyFileEdits(file, edits))
+  }
+  return draft
 }
 
-/** Finds either an edit or an obstacle for each changed setting, and for the version, whose path is null. */
-function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, attempt: number) {
-  const edits: { readonly path: Path | null; readonly edit: FileEdit }[] = []
-  const obstacles: SettingObstacle[] = []
-  const record = (path: Path | null, choice: FileEdit | EditObstacle): void => {
-    if (typeof choice === 'string') obstacles.push({ path, obstacle: choice })
-    else edits.push({ path, edit: choice })
+/** Finds either an edit or an obstacle for each changed setting, and for a new chart version. */
+function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, failedAttemptCount: number): TaskEdits {
+  const taskEdits: TaskEdits = { edits: [], settingFiles: [], obstacles: [] }
+  for (const change of task.changes) {
+    const outcome = chooseSettingEdit(task, change, sharing, failedAttemptCount)
+    if (isObstacle(outcome)) {
+      taskEdits.obstacles.push({ path: change.path, obstacle: outcome })
+    } else {
+      taskEdits.edits.push(outcome)
+      taskEdits.settingFiles.push({ path: change.path, file: outcome.file })
+    }
   }
-  for (const change of task.changes) record(change.path, chooseSettingEdit(task, change, sharing, attempt))
-  if (task.version !== null) record(null, chooseVersionEdit(task, task.version, sharing))
-  return { edits, obstacles }
+  if (task.version !== null) {
+    const outcome = chooseVersionEdit(task, task.version, sharing)
+    if (isObstacle(outcome)) taskEdits.obstacles.push({ path: null, obstacle: outcome })
+    else taskEdits.edits.push(outcome)
+  }
+  return taskEdits
+}
+
+/** An obstacle is a code: `indirect` if there is no plain YAML to edit, `shared` if other virtual clusters would change too, `unreadable` if values that we cannot read may have the setting, or `secret`. */
+function isObstacle(outcome: FileEdit | EditObstacle): outcome is EditObstacle {
+  return typeof outcome === 'string'
 }
 
 function chooseSettingEdit(
   task: ClusterEditTask,
   change: PathChange,
   sharing: FileSharing,
-  attempt: number,
+  failedAttemptCount: number,
 ): FileEdit | EditObstacle {
   if (mayBeInUnreadableValues(task, change)) return 'unreadable'
   const { tracedCluster } = task.cluster
+  // For a file that was read on its own, we do not know which line sets which value.
   if (!tracedCluster) return 'indirect'
-  return chooseEdit({
-    cluster: tracedCluster,
-    change,
-    chartDefaults: task.defaults,
-    sharing,
-    failedAttemptCount: attempt,
-  })
+  return chooseEdit({ cluster: tracedCluster, change, chartDefaults: task.defaults, sharing, failedAttemptCount })
 }
 
-function chooseVersionEdit(
-  { cluster: { tracedCluster } }: ClusterEditTask,
-  version: string,
-  sharing: FileSharing,
-): FileEdit | EditObstacle {
-  const edit = tracedCluster && createVersionEdit(tracedCluster, version)
+function chooseVersionEdit(task: ClusterEditTask, version: string, sharing: FileSharing): FileEdit | EditObstacle {
+  const { tracedCluster } = task.cluster
+  if (!tracedCluster) return 'indirect'
+  const edit = createVersionEdit(tracedCluster, version)
   if (!edit) return 'indirect'
   return sharing.allWantVersion(tracedCluster, version) ? edit : 'shared'
 }
 
-/** Lists the file into which we would write each setting of a task, where there is one. */
-export const listChosenFiles = (task: ClusterEditTask, sharing: FileSharing): readonly ChosenFile[] =>
-  chooseTaskEdits(task, sharing, 0).edits.flatMap(({ path, edit }) =>
-    path === null ? [] : [{ path, file: edit.file }],
-  )
-
-/** Checks whether a task only lacks plain YAML to edit, which is the obstacle `indirect`. */
-const mayRewriteWholeFile = (task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean =>
-  obstacles.length > 0 &&
-  obstacles.every(({ obstacle }) => obstacle === 'indirect') &&
-  isWritableFile(task.cluster.file) &&
-  !task.changes.some(replacesVariable)
-
-/**
- * Rewrites a virtual cluster's file without regard to the rest of the repository. This is the fallback for
- * values that are not plain YAML, such as a Terraform heredoc, and for files that were read on their own.
- * Returns null if that is not possible.
- */
-async function rewriteSingleFile(
-  { cluster: { importedRelease, releaseIdInFile, uniqueLabel }, values, version }: ClusterEditTask,
-  text: string,
-): Promise<string | null> {
-  if (importedRelease.isValuesFile)
-    return patchValuesText(version === null ? text : setHeaderVersion(text, version), values)
-  // `taken` lists the objects of other files, such as ConfigMaps, from which it takes values.
-  const options = {
-    release: releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel,
-    objectsFromOtherFiles: importedRelease.usedObjects,
+/** Falls back to rewriting the file that installs a virtual cluster. This helps with values that are not plain YAML, such as a Terraform heredoc, and with files that were read on their own. */
+async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: Draft): Promise<void> {
+  for (const [task, obstacles] of obstaclesByBlockedTask) {
+    if (!mayRewriteClusterFile(task, obstacles)) continue
+    const { file } = task.cluster
+    const currentText = textByFile.get(file) ?? file.text
+    const newText = await rewriteClusterFile(task, currentText)
+    if (newText === null) continue
+    textByFile.set(file, newText)
+    obstaclesByBlockedTask.delete(task)
   }
-  const singleFileImport = await readInput(text, options)
-  // If the file alone gives other values, some come from variables or other files, and rewriting would copy
-  // them into this one.
-  if (!singleFileImport.ok || !isSameJson(singleFileImport.values, importedRelease.values)) return null
-  const rewritten = await rewriteFile(text, { ...options, values, version })
-  // `open` lists the parts that could not be written.
-  return rewritten?.open.length === 0 ? rewritten.text : null
+}
+
+function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
+  const hasOnlyIndirectObstacles = obstacles.length > 0 && obstacles.every(({ obstacle: reason }) => reason === 'indirect')
+  return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
+}
+
+/** Rewrites the file of a virtual cluster without regard to the rest of the repository. Returns null if that is not possible. */
+async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<string | null> {
+  const { importedRelease, releaseIdInFile, uniqueLabel } = task.cluster
+  if (importedRelease.isValuesFile) {
+    const textWithVersion = task.version === null ? text : setHeaderVersion(text, task.version)
+    return patchValuesText(textWithVersion, task.values)
+  }
+  // The file may install several releases. We select ours by the most exact identifier that it has.
+  const releaseId = releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel
+  const readOptions = { release: releaseId, objectsFromOtherFiles: importedRelease.usedObjects }
+  const releaseInFile = await readInput(text, readOptions)
+  // If the file alone gives other values, some come from variables or other files, and rewriting would copy them into this one.
+  const hasAllValuesInFile = releaseInFile.ok && isSameJson(releaseInFile.values, importedRelease.values)
+  if (!hasAllValuesInFile) return null
+
+  const rewrittenFile = await rewriteFile(text, { ...readOptions, values: task.values, version: task.version })
+  if (!rewrittenFile) return null
+  const unwrittenParts = rewrittenFile.open
+  return unwrittenParts.length === 0 ? rewrittenFile.text : null
+}
+
+/** Blocks the tasks that would put a secret into Git. */
+function blockTasksThatExposeSecrets({ textByFile, obstaclesByBlockedTask }: Draft, tasks: Iterable<ClusterEditTask>): void {
+  for (const task of tasks) {
+    if (obstaclesByBlockedTask.has(task)) continue
+    const exposedPaths = findExposedSettings(task, textByFile)
+    const obstacles = exposedPaths.map((path): SettingObstacle => ({ path, obstacle: 'secret' }))
+    if (obstacles.length > 0) obstaclesByBlockedTask.set(task, obstacles)
+  }
 }

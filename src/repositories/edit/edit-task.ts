@@ -5,11 +5,10 @@ import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 export interface ClusterEditTask {
   readonly cluster: ImportedCluster
   readonly changes: readonly PathChange[]
-  /** The values after these changes. */
+/** All values that the files set after these changes, without the chart defaults. */
   readonly values: JsonObject
-  /** The new chart version, or null if it does not change. */
+/** Null if the version does not change. */
   readonly version: string | null
-  /** The defaults of the new chart. */
   readonly defaults: JsonObject
   /** Texts that look like secrets, but that the user has marked "Not a secret", so they may go into Git. */
   readonly allowedSecrets: readonly string[]

@@ -18,24 +18,33 @@ export function findExposedSettings(
   editedTextByFile: ReadonlyMap<NamedFile, string>,
 ): readonly Path[] {
   const editedFiles = listClusterFiles(task.cluster).filter((file) => editedTextByFile.has(file))
-  const isAllowed = (secret: string): boolean => task.allowedSecrets.some((text) => text.includes(secret))
+  const exposingChanges = task.changes.filter((change) =>
+    editedFiles.some((file) => {
+      const changedFile = { name: file.name, before: file.text, after: editedTextByFile.get(file) ?? '' }
+      return exposesSecret(changedFile, listForbiddenSecrets(task, change, file))
+    }),
+  )
+  return exposingChanges.map(({ path }) => path)
+}
 
-  function exposesSecretInFile(change: PathChange, file: NamedFile): boolean {
-    if (change.after === undefined) return false // The setting is removed.
-    const secrets = [
-      ...listSecrets(setAtPath({}, change.path, change.after)),
-      ...listTextsCopiedFromSecret(task.cluster, change, file),
-    ]
-    const fileChange = { name: file.name, before: file.text, after: editedTextByFile.get(file) ?? '' }
-    return exposesSecret(
-      fileChange,
-      secrets.filter((secret) => !isAllowed(secret)),
-    )
-  }
-
-  return task.changes
-    .filter((change) => editedFiles.some((file) => exposesSecretInFile(change, file)))
-    .map(({ path }) => path)
+/**
+ * Lists the secrets that a change may write to `targetFile`, except for those that the user has marked "Not a
+ * secret".
+ */
+function listForbiddenSecrets(
+  task: ClusterEditTask,
+  change: PathChange,
+  targetFile: NamedFile,
+): readonly string[] {
+  if (change.after === undefined) return [] // The setting is removed.
+  const secrets = [
+    ...listSecrets(setAtPath({}, change.path, change.after)),
+    ...listTextsCopiedFromSecret(task.cluster, change, targetFile),
+  ]
+  // The user may have marked a whole value, of which only a part looks like a secret.
+  const isAllowed = (secret: string): boolean =>
+    task.allowedSecrets.some((markedText) => markedText.includes(secret))
+  return secrets.filter((secret) => !isAllowed(secret))
 }
 
 /**
@@ -49,12 +58,12 @@ function listTextsCopiedFromSecret(
   targetFile: NamedFile,
 ): readonly string[] {
   if (!importedRelease.hasValuesFromSecret || !Array.isArray(oldValue)) return []
-  const sourceFile = tracedCluster && findFileThatSets(tracedCluster, path)
+  const sourceFile = tracedCluster && findFileOfSetting(tracedCluster, path)
   const isCopied = sourceFile !== null && sourceFile !== targetFile
   return isCopied ? listTexts(oldValue) : []
 }
 
-function findFileThatSets({ values, getFile }: TracedClusterWithFiles, path: Path): NamedFile | null {
+function findFileOfSetting({ values, getFile }: TracedClusterWithFiles, path: Path): NamedFile | null {
   const filePath = getTracedValue(values, path)?.location.file
   return filePath === undefined ? null : getFile(filePath)
 }

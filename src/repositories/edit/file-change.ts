@@ -69,11 +69,9 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
 
   const draftPlans = await planEachCluster(request, clustersToChange)
   const canSwitchToAll = canChangeAll && clustersToChange.length < clusterAndRelatives.length
-  const { editByUpgradeId, patches, instructions, files } = await writeUpgrades(
-    request,
-    draftPlans,
-    canSwitchToAll,
-  )
+  const { editByUpgradeId, patches, instructions, files } = await writeUpgrades(request, draftPlans, {
+    canIncludeRelatives: canSwitchToAll,
+  })
 
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const draftPlan of draftPlans) {
@@ -148,7 +146,11 @@ async function planEachCluster(
     let clusterInput = formInput
     const isRelative = clusterWithRelease !== clustersWithRelease[0]
     if (isRelative) {
-      const newValues = applyChangesToRelative(changes, clustersWithRelease, clusterWithRelease)
+      const newValues = applyChangesToRelative({
+        changes,
+        relative: clusterWithRelease,
+        editedClusterAndRelatives: clustersWithRelease,
+      })
       clusterInput = await buildRelativeInput(clusterWithRelease, newValues, formInput)
     }
     // The commands of the plan name the user's own files, which a pasted text is not.

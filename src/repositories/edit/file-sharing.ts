@@ -1,85 +1,114 @@
-import { isSameJson, groupItems, type PathChange } from '../../core/index.ts'
+import { isSameJson, groupItems, type Path, type PathChange } from '../../core/index.ts'
 import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
 import { findValueBlock, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './places.ts'
 
-// Tells whether an edit of a shared file would also change virtual clusters that should not get it. A "place"
-// is a block of YAML with values, and its "readers" are the virtual clusters that take them.
+// Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. This module tells whether an edit of such a place would also change clusters that should not get it.
 
-/**
- * Lists the "bystanders": releases for which we found no installer, such as a draft, and that are not to
- * change. They never block the edit of an installed one, which may therefore change them too. If we found no
- * installer for the edited releases either, all are equally likely to run, and none is a bystander.
- */
+/** Answers questions about the files that virtual clusters have in common, for one set of edit tasks. */
+export interface FileSharing {
+  /** Lists the virtual clusters that take values from a place. */
+  readonly listReaders: (place: ValuesPlace) => readonly TracedClusterWithFiles[]
+  readonly findReach: (place: ValuesPlace, change: PathChange) => Reach
+  /** Checks whether all virtual clusters that take their chart version from the same line as `cluster` may get `version`. */
+  readonly allWantVersion: (cluster: TracedClusterWithFiles, version: string) => boolean
+}
+
+/** What a change in one place would do to the virtual clusters that take values from it. */
+export interface Reach {
+  /** How many of them are meant to get this change. */
+  readonly intendedCount: number
+  /** Whether others would get it too. That is `tolerable` if they all come from `listUneditedClustersWithoutInstaller`. */
+  readonly unintended: 'none' | 'tolerable' | 'forbidden'
+}
+
+/** The lookup tables behind `FileSharing`. They contain only clusters whose values we can trace to files. */
+interface SharingIndex {
+  readonly taskByCluster: ReadonlyMap<TracedClusterWithFiles | null, ClusterEditTask>
+  readonly clustersWithoutInstaller: ReadonlySet<TracedClusterWithFiles | null>
+  readonly usesByPlaceKey: ReadonlyMap<string, readonly { readonly cluster: TracedClusterWithFiles }[]>
+  readonly clustersByVersionLine: ReadonlyMap<string, readonly TracedClusterWithFiles[]>
+}
+
+/** Finds out which virtual clusters share their values or their chart version. */
+export function analyseFileSharing(importedClusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]): FileSharing {
+  const index = buildSharingIndex(importedClusters, tasks)
+  const effectCache = new Map<string, Reach>()
+  return {
+    listReaders: (place) => lookUpClustersOfPlace(index, place),
+    findReach: (place, change) => {
+      const cacheKey = JSON.stringify([formatPlaceKey(place), change.path, change.after])
+      const effect = effectCache.get(cacheKey) ?? computeEditEffect(index, place, change)
+      effectCache.set(cacheKey, effect)
+      return effect
+    },
+    allWantVersion: (cluster, version) => {
+      const clustersOnSameLine = index.clustersByVersionLine.get(formatVersionLineKey(cluster)) ?? []
+      return clustersOnSameLine.every(
+        (other) => index.clustersWithoutInstaller.has(other) || index.taskByCluster.get(other)?.version === version,
+      )
+    },
+  }
+}
+
+/** Lists the virtual clusters that have no task, and for which we found no installer, such as a draft. They probably do not run, so an edit for another cluster may change them too. The list is empty if the edited clusters lack an installer as well, because all are then equally likely to run. */
 export function listBystanders(
-  clusters: readonly ImportedCluster[],
+  importedClusters: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
   const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
-  if (tasks.every(({ cluster }) => cluster.isInstallerFound === false)) return []
-  return clusters.filter((cluster) => cluster.isInstallerFound === false && !editedClusters.has(cluster))
+  if ([...editedClusters].every(lacksInstaller)) return []
+  return importedClusters.filter((cluster) => lacksInstaller(cluster) && !editedClusters.has(cluster))
 }
 
-/** What a change in one place would do to the virtual clusters that read it. */
-export interface Reach {
-  /** How many of them are to get this change. */
-  readonly intendedCount: number
-  /** Who else would get it. */
-  readonly unintended: 'none' | 'bystanders' | 'others'
+/** `isInstallerFound` is null if we cannot tell, which does not count. */
+function lacksInstaller(cluster: ImportedCluster): boolean {
+  return cluster.isInstallerFound === false
 }
 
-export function analyseFileSharing(clusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]) {
-  const tracedClusters = clusters.flatMap(({ tracedCluster }) => tracedCluster ?? [])
-  const taskByCluster = new Map(tasks.map((task) => [task.cluster.tracedCluster, task]))
-  const bystanders = new Set(listBystanders(clusters, tasks).map(({ tracedCluster }) => tracedCluster))
-  const usesByPlace = groupItems(
-    tracedClusters.flatMap((traced) => listWritablePlaces(traced).map((place) => ({ traced, place }))),
-    ({ place }) => formatPlaceKey(place),
-  )
-  const clustersByVersionLine = groupItems(tracedClusters, (cluster) =>
-    JSON.stringify(findVersionLine(cluster)),
-  )
-  const listReaders = (place: ValuesPlace): readonly TracedClusterWithFiles[] =>
-    usesByPlace.get(formatPlaceKey(place))?.map(({ traced }) => traced) ?? []
-
-  function computeReach(place: ValuesPlace, { path, after }: PathChange): Reach {
-    const wantsChange = (cluster: TracedClusterWithFiles): boolean =>
-      (taskByCluster.get(cluster)?.changes ?? []).some(
-        (change) => isSameJson(change.path, path) && isSameJson(change.after, after),
-      )
-    const setsValueElsewhere = (cluster: TracedClusterWithFiles): boolean => {
-      const source = findValueBlock(cluster, path)
-      const isSetHere = source !== null && formatPlaceKey(source) === formatPlaceKey(place)
-      return getTracedValue(cluster.values, path) !== undefined && !isSetHere
-    }
-    const readers = listReaders(place)
-    const intendedCount = readers.filter(wantsChange).length
-    const affected = readers.filter((cluster) => !wantsChange(cluster) && !setsValueElsewhere(cluster))
-    if (affected.length === 0) return { intendedCount, unintended: 'none' }
-    const areBystanders = affected.every((cluster) => bystanders.has(cluster))
-    return { intendedCount, unintended: areBystanders ? 'bystanders' : 'others' }
-  }
-
-  const reachCache = new Map<string, Reach>()
+function buildSharingIndex(importedClusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]): SharingIndex {
+  const tracedClusters = importedClusters.map(({ tracedCluster }) => tracedCluster).filter((cluster) => cluster !== null)
+  const placeUses = tracedClusters.flatMap((cluster) => listWritablePlaces(cluster).map((place) => ({ cluster, place })))
+  const clustersWithoutInstaller = listBystanders(importedClusters, tasks)
   return {
-    /** Lists the virtual clusters that take values from a place. */
-    listReaders,
-    findReach(place: ValuesPlace, change: PathChange): Reach {
-      const key = JSON.stringify([formatPlaceKey(place), change.path, change.after])
-      const reach = reachCache.get(key) ?? computeReach(place, change)
-      reachCache.set(key, reach)
-      return reach
-    },
-    /**
-     * Checks whether all virtual clusters that share their version line with this one are to get `version`.
-     */
-    allWantVersion: (cluster: TracedClusterWithFiles, version: string): boolean =>
-      (clustersByVersionLine.get(JSON.stringify(findVersionLine(cluster))) ?? []).every(
-        (other) => bystanders.has(other) || taskByCluster.get(other)?.version === version,
-      ),
+    taskByCluster: new Map(tasks.map((task) => [task.cluster.tracedCluster, task])),
+    clustersWithoutInstaller: new Set(clustersWithoutInstaller.map(({ tracedCluster }) => tracedCluster)),
+    usesByPlaceKey: groupItems(placeUses, ({ place }) => formatPlaceKey(place)),
+    clustersByVersionLine: groupItems(tracedClusters, formatVersionLineKey),
   }
 }
 
-export type FileSharing = ReturnType<typeof analyseFileSharing>
+/** Identifies the line with the chart version. All clusters without such a line get the same key, but there is nothing to edit for them. */
+function formatVersionLineKey(cluster: TracedClusterWithFiles): string {
+  return JSON.stringify(findVersionLine(cluster))
+}
+
+function lookUpClustersOfPlace(index: SharingIndex, place: ValuesPlace): readonly TracedClusterWithFiles[] {
+  const uses = index.usesByPlaceKey.get(formatPlaceKey(place)) ?? []
+  return uses.map(({ cluster }) => cluster)
+}
+
+function computeEditEffect(index: SharingIndex, place: ValuesPlace, change: PathChange): Reach {
+  const shouldGetChange = (cluster: TracedClusterWithFiles): boolean => {
+    const wantedChanges = index.taskByCluster.get(cluster)?.changes ?? []
+    return wantedChanges.some(({ path, after }) => isSameJson(path, change.path) && isSameJson(after, change.after))
+  }
+  const clusters = lookUpClustersOfPlace(index, place)
+  const intendedClusterCount = clusters.filter(shouldGetChange).length
+  const unintendedClusters = clusters.filter(
+    (cluster) => !shouldGetChange(cluster) && !isSetInOtherPlace(cluster, change.path, place),
+  )
+  if (unintendedClusters.length === 0) return { intendedCount: intendedClusterCount, unintended: 'none' }
+  const isTolerable = unintendedClusters.every((cluster) => index.clustersWithoutInstaller.has(cluster))
+  return { intendedCount: intendedClusterCount, unintended: isTolerable ? 'tolerable' : 'forbidden' }
+}
+
+/** Checks whether a cluster has the setting at `path`, but takes it from somewhere other than `place`. */
+function isSetInOtherPlace(cluster: TracedClusterWithFiles, path: Path, place: ValuesPlace): boolean {
+  const settingPlace = findValueBlock(cluster, path)
+  const isSetHere = settingPlace !== null && formatPlaceKey(settingPlace) === formatPlaceKey(place)
+  const hasSetting = getTracedValue(cluster.values, path) !== undefined
+  return hasSetting && !isSetHere
+}

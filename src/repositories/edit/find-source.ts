@@ -1,7 +1,7 @@
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { dropHeaderVersion, type ImportedRelease } from '../../core/exchange/import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import { isSameJson, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
+import { isSameJson, type JsonObject, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
@@ -9,8 +9,7 @@ import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { listClustersInFiles } from './write-back.ts'
 import type { Config } from '../../core/config.ts'
 
-// Finds the files in which the virtual cluster of the form is defined, so that a change can be written back
-// to them. `config.cluster.previous` is the state that the user imported, which we take to be running.
+// Finds the files that define the virtual cluster of the form, so that a change can be written back to them. We take the release that the user imported (`config.cluster.previous`) to be the running one.
 
 /** The user's files, and the label of one virtual cluster in them. */
 export interface ClusterSource {
@@ -20,86 +19,97 @@ export interface ClusterSource {
   readonly isPasted?: true
 }
 
-/** Nothing is installed from saved command output. */
-const isCommandOutput = ({ kind }: ImportedRelease): boolean =>
-  ['helm-output', 'helm-release', 'config-secret'].includes(kind)
+type RunningRelease = NonNullable<Config['cluster']['previous']>
 
-/**
- * Finds the virtual cluster in `files` with the name, namespace, installer, version and values of the running
- * one. Links and drafts have placeholders instead of secrets, which match any secret.
- */
-export async function findConfiguredCluster(
-  files: readonly NamedFile[],
-  config: Config,
-): Promise<ImportedCluster | null> {
-  const {
-    release,
-    notSecret,
-    cluster: { previous },
-  } = config
-  if (!previous) return null
-  const installer = resolveInstaller(config)
-  // A fact that the file does not state matches anything.
-  const hasRunningVersion = ({ exactChartVersion, declaredChart }: ImportedRelease): boolean =>
-    (exactChartVersion === null || exactChartVersion === (previous.version ?? exactChartVersion)) &&
-    (declaredChart?.minor ?? previous.chart) === previous.chart
-  const hasRunningNames = (input: ImportedRelease): boolean =>
-    (input.release.name ?? release.name) === release.name &&
-    (input.release.namespace ?? release.namespace) === release.namespace
-  // A plain values file (`isFile`) names no installer, and suits any that takes such a file.
-  const hasRunningInstaller = (input: ImportedRelease): boolean =>
-    input.installer
-      ? input.installer.tool === installer.tool
-      : input.isValuesFile && getInstallerOperations(installer).takesValuesFile
-  const candidates = (await listClustersInFiles(files)).filter(
-    ({ importedRelease }) =>
-      hasRunningNames(importedRelease) &&
-      hasRunningInstaller(importedRelease) &&
-      hasRunningVersion(dropHeaderVersion(importedRelease)) &&
-      !isCommandOutput(importedRelease),
-  )
-  const runningValues = redact(previous.values, notSecret).values
-  const matches = candidates.filter(({ importedRelease }) =>
-    isSameJson(redact(importedRelease.values, notSecret).values, runningValues),
-  )
-  const labelMatch = matches.find(({ uniqueLabel }) => uniqueLabel === previous.label)
-  if (labelMatch) return labelMatch
-  return matches.length === 1 ? (matches[0] ?? null) : null
-}
+/** These kinds of input are the saved output of Helm or kubectl. Editing such a file would change no cluster. */
+const commandOutputKinds: readonly string[] = ['helm-output', 'helm-release', 'config-secret']
 
-/**
- * Checks whether a text is not the user's own, but an object that version 1.3 of the page generated to carry
- * the values in a draft. Such an object has no chart source, and has exactly our formatting.
- */
-function isGeneratedDraftObject(text: string): boolean {
-  const content = readValues(text)
-  return !/repoURL|sourceRef|chartRef/.test(text) && content.ok && text === `${toYaml(content.values)}\n`
-}
+/** Matches the fields with which Argo CD and Flux say where a chart comes from. */
+const chartSourceFieldPattern = /repoURL|sourceRef|chartRef/
 
 /** Returns the same list for the same text, because evaluations are cached by the identity of the list. */
 const wrapPastedFile = memoizeRecent((name: string, text: string): readonly NamedFile[] => [{ name, text }])
 
-/**
- * Returns the files to edit: the opened ones, or else the pasted one. Returns null unless they give exactly
- * the running values.
- */
-export async function findFilesToEdit(
-  openedFiles: readonly NamedFile[],
-  config: Config,
-): Promise<ClusterSource | null> {
-  const { values, file: pastedText, label } = config.cluster.previous ?? {}
-  const searchFiles = async (files: readonly NamedFile[]): Promise<ClusterSource | null> => {
-    const cluster = await findConfiguredCluster(files, config)
-    return cluster && isSameJson(cluster.importedRelease.values, values)
-      ? { files, label: cluster.uniqueLabel }
-      : null
-  }
-  const source = await searchFiles(openedFiles)
-  // Only a cluster from opened files has a `label`. Any other was pasted.
-  if (source || label !== undefined || pastedText === undefined) return source
-  if (pastedText.includes(secretPlaceholder) || isGeneratedDraftObject(pastedText)) return null
-  const pastedSource = await searchFiles(
-    wrapPastedFile(getUsualFileName(resolveInstaller(config).tool), pastedText),
-  )
+/** Returns the files to edit: the opened ones, or else the pasted one. Returns null unless they give exactly the running values. */
+export async function findFilesToEdit(openedFiles: readonly NamedFile[], config: Config): Promise<ClusterSource | null> {
+  const openedSource = await findSourceWithExactValues(openedFiles, config)
+  if (openedSource) return openedSource
+
+  const pastedText = findEditablePastedText(config)
+  if (pastedText === null) return null
+  const fileName = getUsualFileName(resolveInstaller(config).tool)
+  const pastedSource = await findSourceWithExactValues(wrapPastedFile(fileName, pastedText), config)
   return pastedSource && { ...pastedSource, isPasted: true }
+}
+
+/** Finds the virtual cluster in `files` with the name, namespace, installer, version and values of the running one. Links and drafts have placeholders instead of secrets, which match any secret. */
+export async function findConfiguredCluster(files: readonly NamedFile[], config: Config): Promise<ImportedCluster | null> {
+  const runningRelease = config.cluster.previous
+  if (!runningRelease) return null
+  const notSecretMarks = config.notSecret
+  const redactSecrets = (values: JsonObject): JsonObject => redact(values, notSecretMarks).values
+  const runningValues = redactSecrets(runningRelease.values)
+
+  const clusters = await listClustersInFiles(files)
+  const matchingClusters = clusters.filter(
+    ({ importedRelease }) =>
+      matchesNames(importedRelease, config) &&
+      matchesInstaller(importedRelease, config) &&
+      matchesChartVersion(importedRelease, runningRelease) &&
+      !commandOutputKinds.includes(importedRelease.kind) &&
+      isSameJson(redactSecrets(importedRelease.values), runningValues),
+  )
+  const clusterWithSameLabel = matchingClusters.find(({ uniqueLabel }) => uniqueLabel === runningRelease.label)
+  if (clusterWithSameLabel) return clusterWithSameLabel
+  return matchingClusters.length === 1 ? (matchingClusters[0] ?? null) : null
+}
+
+/** Unlike `findRunningClusterInFiles`, this also requires the same secrets. */
+async function findSourceWithExactValues(files: readonly NamedFile[], config: Config): Promise<ClusterSource | null> {
+  const cluster = await findConfiguredCluster(files, config)
+  if (!cluster) return null
+  const hasExactValues = isSameJson(cluster.importedRelease.values, config.cluster.previous?.values)
+  return hasExactValues ? { files, label: cluster.uniqueLabel } : null
+}
+
+/** Returns the text from which the running release was imported, if the user pasted it and we still have it unchanged. */
+function findEditablePastedText(config: Config): string | null {
+  const { file: importedText, label } = config.cluster.previous ?? {}
+  // The import stores a label only if the user has picked the cluster from opened files.
+  const wasImportedFromOpenedFiles = label !== undefined
+  if (wasImportedFromOpenedFiles || importedText === undefined) return null
+  const hasRedactedSecrets = importedText.includes(secretPlaceholder)
+  if (hasRedactedSecrets || isGeneratedByWizard(importedText)) return null
+  return importedText
+}
+
+/** In drafts that version 1.3 of the page has saved, the text may be an object that the page generated to carry the values. It has no chart source, and has exactly our formatting. */
+function isGeneratedByWizard(text: string): boolean {
+  if (chartSourceFieldPattern.test(text)) return false
+  const content = readValues(text)
+  return content.ok && text === `${toYaml(content.values)}\n`
+}
+
+function matchesNames({ release: namesInFile }: ImportedRelease, { release: runningNames }: Config): boolean {
+  return isEqualIfKnown(namesInFile.name, runningNames.name) && isEqualIfKnown(namesInFile.namespace, runningNames.namespace)
+}
+
+function matchesInstaller(importedRelease: ImportedRelease, config: Config): boolean {
+  const runningInstaller = resolveInstaller(config)
+  if (importedRelease.installer) return importedRelease.installer.tool === runningInstaller.tool
+  // A plain values file names no installer, and suits any that takes such a file.
+  return importedRelease.isValuesFile && getInstallerOperations(runningInstaller).takesValuesFile
+}
+
+function matchesChartVersion(importedRelease: ImportedRelease, runningRelease: RunningRelease): boolean {
+  // A version that is only in the header comment of a file may be outdated.
+  const { exactChartVersion, declaredChart } = dropHeaderVersion(importedRelease)
+  const runningMinor = runningRelease.chart
+  return isEqualIfKnown(exactChartVersion, runningRelease.version) && isEqualIfKnown(declaredChart?.minor, runningMinor)
+}
+
+/** A fact that one side does not state matches anything. */
+function isEqualIfKnown(factInFile: string | null | undefined, runningFact: string | null | undefined): boolean {
+  const areBothKnown = typeof factInFile === 'string' && typeof runningFact === 'string'
+  return !areBothKnown || factInFile === runningFact
 }

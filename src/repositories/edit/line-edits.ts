@@ -5,28 +5,7 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { isWritableFile } from './places.ts'
 
-// Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version,
-// and parameters such as `--set`. The cluster's fields are "traced": each has its `value`, and in `at` the
-// file and line that set it.
-
-/** Finds the line that determines the chart version of a virtual cluster, if there is one. */
-export const findVersionLine = ({ version, versionRange }: TracedCluster): FileLine | null =>
-  (version ?? versionRange)?.location ?? null
-
-/**
- * Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives
- * `0.35.x`, and `~0.34.2` gives `~0.35.1`. Null for other forms, such as `>=0.34`, which a person has to
- * decide.
- */
-function moveVersionRange(range: string, version: string): string | null {
-  // `~0.34.2` has the prefix `~` and the patch `.2`. The patch may also be a wildcard, or missing.
-  const parts = /^(?<prefix>[~^]?v?)\d+\.\d+(?<patch>\.(?:\d+|[xX*]))?$/.exec(range)?.groups
-  if (!parts) return null
-  const { prefix = '', patch = '' } = parts
-  const minor = version.split('.', 2).join('.')
-  const hasPatchNumber = /\d/.test(patch)
-  return hasPatchNumber ? prefix + version : prefix + minor + patch
-}
+// Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version, and parameters such as `--set`. Each field of a traced cluster knows the file and line that set it.
 
 /** An edit that replaces one line, for a version, a parameter, or the value of a JSON patch. */
 export interface LineEdit {
@@ -36,88 +15,110 @@ export interface LineEdit {
   readonly text: string
 }
 
-const splitLines = memoizePerObject(({ text }: NamedFile) => text.split('\n'))
-
-/**
- * Replaces a whole word in a line. Other fields of the line may have the same text, so the first occurrence
- * after `key` is preferred. Returns null if the word is not there, or the file cannot be written.
- */
-function replaceWord(
-  cluster: TracedClusterWithFiles,
-  { file: filePath, line }: FileLine,
-  key: RegExp,
-  oldWord: string,
-  newWord: string,
-): LineEdit | null {
-  const file = cluster.getFile(filePath)
-  const text = splitLines(file)[line - 1] ?? ''
-  // A word starts wherever no letter, digit or dot comes before it.
-  const wordStarts = [...text.matchAll(/(?<![\w.])/g)].map(({ index }) => index)
-  const matches = wordStarts.filter(
-    (start) => text.startsWith(oldWord, start) && !/\w/.test(text[start + oldWord.length] ?? ''),
-  )
-  const wordStart = matches.find((start) => start >= text.search(key)) ?? matches[0]
-  return wordStart === undefined || !isWritableFile(file)
-    ? null
-    : { file, line, text: text.slice(0, wordStart) + newWord + text.slice(wordStart + oldWord.length) }
+interface WordReplacement {
+  readonly location: FileLine
+  /** Matches the key that stands before the word. */
+  readonly keyPattern: RegExp
+  readonly oldWord: string
+  readonly newWord: string
 }
 
-/**
- * Returns the edit that sets the chart version, or null if its line does not contain the version literally,
- * or cannot be changed.
- */
+/** Matches a key for a chart version, such as `version:`, `"tag":` or `version =`. */
+const versionKeyPattern = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/
+
+/** Matches `~0.34.2`, with the prefix `~` and the patch `.2`. The patch may also be a wildcard, or missing. */
+const minorRangePattern = /^(?<prefix>[~^]?v?)\d+\.\d+(?<patch>\.(?:\d+|[xX*]))?$/
+
+/** Matches each position that has no letter, digit or dot before it. */
+const wordStartPattern = /(?<![\w.])/g
+
+/** Matches a text that needs no quotes in YAML, a shell or a Terraform string, such as `5Gi`. */
+const plainWordPattern = /^[\w./-]+$/
+
+const maxLinesBetweenNameAndValue = 2
+
+const splitLines = memoizePerObject(({ text }: NamedFile) => text.split('\n'))
+
+/** Finds the line that determines the chart version of a virtual cluster, if there is one. */
+export const findVersionLine = ({ version, versionRange }: TracedCluster): FileLine | null =>
+  (version ?? versionRange)?.location ?? null
+
+/** Returns the edit that sets the chart version, or null if its line does not contain the version literally, or cannot be changed. */
 export function createVersionEdit(cluster: TracedClusterWithFiles, version: string): LineEdit | null {
   const oldVersion = cluster.version ?? cluster.versionRange
   if (!oldVersion) return null
-  const prefix = oldVersion.value.startsWith('v') ? 'v' : ''
-  const newVersion = cluster.version ? `${prefix}${version}` : moveVersionRange(oldVersion.value, version)
-  if (newVersion === null) return null
-  const versionKey = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/
-  return replaceWord(cluster, oldVersion.location, versionKey, oldVersion.value, newVersion)
+  const { location, value: oldWord } = oldVersion
+  const isRange = oldVersion === cluster.versionRange
+  const prefix = oldWord.startsWith('v') ? 'v' : ''
+  const newWord = isRange ? moveVersionRange(oldWord, version) : `${prefix}${version}`
+  if (newWord === null) return null
+  return replaceWord(cluster, { location, keyPattern: versionKeyPattern, oldWord, newWord })
 }
 
-/**
- * Returns the value as a word if it needs no quotes in YAML, a shell or a Terraform string, and otherwise
- * null.
- */
-const toPlainWord = (value: Json | undefined): string | null =>
-  value !== undefined && typeof value !== 'object' && /^[\w./-]+$/.test(String(value)) ? String(value) : null
-
-/** Replaces a word such as `yes`, which Kustomize has kept as a text, by a real boolean. */
-export function createBooleanWordEdit(
-  cluster: TracedClusterWithFiles,
-  { path, before, after }: PathChange,
-): LineEdit | null {
+/** Replaces a word such as `yes` by `true` or `false`. Helm would read `yes` as a boolean, but Kustomize passes it on as a string. */
+export function createBooleanWordEdit(cluster: TracedClusterWithFiles, { path, before, after }: PathChange): LineEdit | null {
   const location = getTracedValue(cluster.values, path)?.location
   if (!location || typeof before !== 'string' || typeof after !== 'boolean') return null
-  return replaceWord(cluster, location, /:/, before, String(after))
+  return replaceWord(cluster, { location, keyPattern: /:/, oldWord: before, newWord: String(after) })
 }
 
-const maxLinesFromName = 2
-
-/**
- * Changes a value that is passed as a parameter, such as `--set volumeClaim.size=5Gi`. The setting's name
- * must be near the value. Otherwise, the value is in a variable that other applications may use too, and the
- * result is null.
- */
-export function createParameterEdit(
-  cluster: TracedClusterWithFiles,
-  { path, before, after }: PathChange,
-): LineEdit | null {
+/** Changes a value that is passed as a parameter, such as `--set volumeClaim.size=5Gi`. The setting's name must be near the value. Otherwise, the value is in a variable that other applications may use too, and the result is null. */
+export function createParameterEdit(cluster: TracedClusterWithFiles, { path, before, after }: PathChange): LineEdit | null {
   const location = getTracedValue(cluster.values, path)?.location
   const oldWord = toPlainWord(before)
   const newWord = toPlainWord(after)
+  if (!location || oldWord === null || newWord === null) return null
   // The keys go into a regular expression, so they must have no special characters.
   const hasPlainKeys = path.every((key) => /^\w+$/.test(key))
-  if (!location || oldWord === null || newWord === null || !hasPlainKeys) return null
-  const { file: filePath, line } = location
-  // Matches the name as in `--set a.b`, or as in the `/a/b` of a JSON patch.
-  const namePattern = new RegExp(path.join('[./]'))
-  const nearbyLines = splitLines(cluster.getFile(filePath)).slice(
-    Math.max(0, line - 1 - maxLinesFromName),
-    line + maxLinesFromName,
-  )
-  return nearbyLines.some((text) => namePattern.test(text))
-    ? replaceWord(cluster, location, namePattern, oldWord, newWord)
-    : null
+  if (!hasPlainKeys) return null
+  // This matches the name as in `--set a.b`, or as in the `/a/b` of a JSON patch.
+  const keyPattern = new RegExp(path.join('[./]'))
+  const isNameNearValue = listNearbyLines(cluster, location).some((lineText) => keyPattern.test(lineText))
+  return isNameNearValue ? replaceWord(cluster, { location, keyPattern, oldWord, newWord }) : null
+}
+
+/** Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives `0.35.x`, and `~0.34.2` gives `~0.35.1`. Null for other forms, such as `>=0.34`, which a person has to decide. */
+function moveVersionRange(range: string, version: string): string | null {
+  const parts = minorRangePattern.exec(range)?.groups
+  if (!parts) return null
+  const { prefix = '', patch = '' } = parts
+  const minor = version.split('.', 2).join('.')
+  const hasPatchNumber = /\d/.test(patch)
+  return hasPatchNumber ? prefix + version : prefix + minor + patch
+}
+
+/** Returns the value as a text if it needs no quotes, and otherwise null. */
+function toPlainWord(value: Json | undefined): string | null {
+  if (value === undefined || typeof value === 'object') return null
+  return plainWordPattern.test(String(value)) ? String(value) : null
+}
+
+function listNearbyLines(cluster: TracedClusterWithFiles, location: FileLine): readonly string[] {
+  const firstLine = Math.max(1, location.line - maxLinesBetweenNameAndValue)
+  const lastLine = location.line + maxLinesBetweenNameAndValue
+  return splitLines(cluster.getFile(location.file)).slice(firstLine - 1, lastLine)
+}
+
+/** Replaces a whole word in a line. Returns null if the word is not there, or the file cannot be written. */
+function replaceWord(cluster: TracedClusterWithFiles, replacement: WordReplacement): LineEdit | null {
+  const { location, oldWord, newWord } = replacement
+  const file = cluster.getFile(location.file)
+  const lineText = splitLines(file)[location.line - 1] ?? ''
+  const wordOffset = findWordOffset(lineText, replacement)
+  if (wordOffset === undefined || !isWritableFile(file)) return null
+  const textBefore = lineText.slice(0, wordOffset)
+  const textAfter = lineText.slice(wordOffset + oldWord.length)
+  return { file, line: location.line, text: textBefore + newWord + textAfter }
+}
+
+/** Other fields of the line may have the same text, so the first occurrence after the key is preferred. */
+function findWordOffset(lineText: string, { keyPattern, oldWord }: WordReplacement): number | undefined {
+  const hasWholeWordAtOffset = (offset: number): boolean => {
+    const nextCharacter = lineText[offset + oldWord.length] ?? ''
+    return lineText.startsWith(oldWord, offset) && !/\w/.test(nextCharacter)
+  }
+  const wordStarts = [...lineText.matchAll(wordStartPattern)].map(({ index }) => index)
+  const occurrences = wordStarts.filter(hasWholeWordAtOffset)
+  const keyOffset = keyPattern.exec(lineText)?.index ?? 0
+  return occurrences.find((offset) => offset >= keyOffset) ?? occurrences[0]
 }

@@ -18,66 +18,43 @@ import {
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 
-// Finds the places in the user's files from which a virtual cluster takes its values, and those to which new
-// values can be written. A "block" is a YAML document, or the YAML in a literal string inside one.
+// Finds the places in the user's files from which a virtual cluster takes its values, and those to which new values can be written.
 
-/** A block that holds some of a virtual cluster's values. */
-export interface ValueBlock {
+/** A spot in a file that holds Helm values, or could hold them. */
+export interface ValuesPlace {
   readonly file: NamedFile
-  readonly block: YamlBlock
-  /** The path of the values in the block, such as `spec.values` in a HelmRelease. */
+  /** A YAML document of the file, or the YAML in a literal string (`|`) inside one. */
+  readonly block: BlockExtent
+  /** The keys in the block under which the values are, such as `spec.values` in a HelmRelease. */
   readonly valuesPath: Path
 }
 
-/**
- * Finds the block that sets the value at `path`. Returns null if the value is not written as a key, as in a
- * parameter or a JSON patch.
- */
-export function findValueBlock(cluster: TracedClusterWithFiles, path: Path): ValueBlock | null {
-  const node = path.length === 0 ? undefined : getTracedValue(cluster.values, path)
-  if (!node) return null
-  const { file: filePath, line } = node.location
-  const file = cluster.getFile(filePath)
-  const match = findBlockOfKey(file, line, path)
-  return match && { file, block: match.block, valuesPath: match.at }
+/** A place that already has values, so that its block has been parsed. */
+export interface ValueBlock extends ValuesPlace {
+  readonly block: YamlBlock
 }
 
-function* walkPaths(node: TracedValue, path: Path): Generator<Path> {
-  yield path
-  if (node.kind === 'map') for (const [key, value] of node.entries) yield* walkPaths(value, [...path, key])
-}
+/** Matches the key under which SOPS keeps its checksum. */
+const sopsMetadataPattern = /^sops:/m
 
-/** Lists all blocks from which a virtual cluster takes values. */
-export function listValueBlocks(cluster: TracedClusterWithFiles): readonly ValueBlock[] {
-  const blocksByKey = new Map<string, ValueBlock>()
-  for (const path of walkPaths(cluster.values, [])) {
-    const valueBlock = findValueBlock(cluster, path)
-    if (valueBlock) blocksByKey.set(formatPlaceKey(valueBlock), valueBlock)
-  }
-  return [...blocksByKey.values()]
-}
+/** Matches a name that begins like an option (`-`), an absolute path (`/`) or a special path of Git (`:`). */
+const unsafeStartPattern = /^[-/:]/
+/** Matches a folder `..` or `.git` in a path. */
+const parentOrGitFolderPattern = /(?:^|\/)\.(?:\.|git)\//iu
+/** Matches a backslash or a control character, such as a line break. */
+const unsafeCharacterPattern = /[\p{Cc}\\]/u
 
-/** A place to which values can be written. Unlike a `ValueBlock`, it may have none yet. */
-export interface ValuesPlace extends Omit<ValueBlock, 'block'> {
-  readonly block: BlockExtent
-}
-
-/** Returns a text that identifies a place, for use in maps and comparisons. */
-export const formatPlaceKey = ({ file, block, valuesPath }: ValuesPlace): string =>
-  JSON.stringify([file.name, block.start, valuesPath])
-
-/**
- * Checks whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other
- * than UTF-8 would be lost.
- */
-export const isWritableFile = ({ name, encoding = 'utf-8', text }: NamedFile): boolean =>
-  encoding === 'utf-8' && !name.endsWith('.lock') && !/^sops:/m.test(text)
-
-/**
- * Checks whether a file name is unsafe in a patch or command: it could leave the folder, enter `.git`, or be
- * read as an option or as another line. Names from a zip file can contain anything.
- */
-export const isUnsafePath = (name: string): boolean => /^[-/:]|(?:^|\/)\.(?:\.|git)\/|[\p{Cc}\\]/iu.test(name)
+/** Lists the places to which a virtual cluster's values can be written: first those that already have values, then likely ones, such as an empty values file, or next to its version or name. The latter are guesses, so the caller must evaluate the edited files again. */
+export const listWritablePlaces = memoizePerObject((cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
+  const placesWithValues = listValueBlocks(cluster)
+  const places = [
+    ...placesWithValues,
+    ...listPlacesInUnusedValuesFiles(cluster, placesWithValues),
+    ...guessPlacesNearVersionOrName(cluster),
+  ]
+  const placeByKey = new Map(places.map((place) => [formatPlaceKey(place), place]))
+  return [...placeByKey.values()].filter(({ file, block }) => isWritableFile(file) && parseBlockContent(block) !== null)
+})
 
 /** Parses a block, once. Returns null if it is not a map. */
 export const parseBlockContent = memoizePerObject(({ text }: BlockExtent): JsonObject | null => {
@@ -85,93 +62,122 @@ export const parseBlockContent = memoizePerObject(({ text }: BlockExtent): JsonO
   return content.ok ? content.values : null
 })
 
-/**
- * Checks whether a place takes any setting. A wrapper chart, which has vCluster as a dependency, passes on
- * only what is below that dependency's key, and `global`.
- */
-export const isBelowWrapperKey = (
-  { wrapperChart }: TracedClusterWithFiles,
-  { valuesPath }: ValuesPlace,
-): boolean => !wrapperChart || valuesPath.at(-1) === wrapperChart.key.at(-1)
+/** Finds the place that sets the value at `path`. Returns null if the value is not written as a key, as in a parameter or a JSON patch. */
+export function findValueBlock(cluster: TracedClusterWithFiles, path: Path): ValueBlock | null {
+  if (path.length === 0) return null
+  const location = getTracedValue(cluster.values, path)?.location
+  if (!location) return null
+  const file = cluster.getFile(location.file)
+  const match = findBlockOfKey(file, location.line, path)
+  return match && { file, block: match.block, valuesPath: match.leadingKeys }
+}
+
+/** Lists all places from which a virtual cluster takes values. */
+export function listValueBlocks(cluster: TracedClusterWithFiles): readonly ValueBlock[] {
+  const placeByKey = new Map<string, ValueBlock>()
+  for (const path of walkPaths(cluster.values, [])) {
+    const place = findValueBlock(cluster, path)
+    if (place) placeByKey.set(formatPlaceKey(place), place)
+  }
+  return [...placeByKey.values()]
+}
+
+/** Returns a text that identifies a place, for use in maps and comparisons. */
+export function formatPlaceKey(place: ValuesPlace): string {
+  return JSON.stringify([place.file.name, place.block.start, place.valuesPath])
+}
+
+/** Checks whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other than UTF-8 would be lost. */
+export function isWritableFile({ name, encoding = 'utf-8', text }: NamedFile): boolean {
+  return encoding === 'utf-8' && !name.endsWith('.lock') && !sopsMetadataPattern.test(text)
+}
+
+/** Checks whether a file name is unsafe in a patch or command. Names from a zip file can contain anything. */
+export function isUnsafePath(fileName: string): boolean {
+  return [unsafeStartPattern, parentOrGitFolderPattern, unsafeCharacterPattern].some((pattern) => pattern.test(fileName))
+}
+
+/** A wrapper chart, which has vCluster as a dependency, passes on only what is below that dependency's key, and `global`. Without a wrapper chart, every place passes on everything. */
+export function isBelowWrapperKey({ wrapperChart }: TracedClusterWithFiles, place: ValuesPlace): boolean {
+  if (!wrapperChart) return true
+  const dependencyKey = wrapperChart.key.at(-1)
+  return place.valuesPath.at(-1) === dependencyKey
+}
 
 /** Lists the values files that the installer of a virtual cluster names, including those without values. */
-export const listValuesFiles = (cluster: TracedClusterWithFiles): readonly NamedFile[] =>
-  [...(cluster.commandValuesFiles ?? []), ...(cluster.gitOpsValuesFiles ?? [])].map(cluster.getFile)
+export function listValuesFiles({ commandValuesFiles = [], gitOpsValuesFiles = [], getFile }: TracedClusterWithFiles): readonly NamedFile[] {
+  return [...commandValuesFiles, ...gitOpsValuesFiles].map(getFile)
+}
 
-/**
- * Lists the places to which a virtual cluster's values can be written: first those that already have values,
- * then likely ones, such as an empty values file, or next to its version or name. The latter are guesses,
- * which `computeEditedFiles` verifies.
- */
-export const listWritablePlaces = memoizePerObject(
-  (cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
-    const placesWithValues = listValueBlocks(cluster)
-    const places = [
-      ...placesWithValues,
-      ...listPlacesInEmptyFiles(cluster, placesWithValues),
-      ...guessPlacesNearVersionOrName(cluster),
-    ]
-    const uniquePlaces = new Map(places.map((place) => [formatPlaceKey(place), place])).values()
-    return [...uniquePlaces].filter(
-      ({ file, block }) => isWritableFile(file) && parseBlockContent(block) !== null,
-    )
-  },
-)
+/** Yields the path of a value, and those of all keys below it. */
+function* walkPaths(value: TracedValue, path: Path): Generator<Path> {
+  yield path
+  if (value.kind !== 'map') return
+  for (const [key, child] of value.entries) {
+    yield* walkPaths(child, [...path, key])
+  }
+}
 
 /** Lists the last document of each values file that has no values for this cluster yet. */
-function listPlacesInEmptyFiles(
+function listPlacesInUnusedValuesFiles(
   cluster: TracedClusterWithFiles,
   placesWithValues: readonly ValuesPlace[],
 ): readonly ValuesPlace[] {
   const { wrapperChart, getFile } = cluster
-  const valuesFiles = [
-    ...listValuesFiles(cluster),
-    ...(wrapperChart ? [getFile(wrapperChart.valuesFile)] : []),
-  ]
-  const hasValues = (file: NamedFile): boolean =>
-    placesWithValues.some((place) => place.file === file && isBelowWrapperKey(cluster, place))
-  return valuesFiles
-    .filter((file) => !hasValues(file))
-    .flatMap((file) => {
-      const lastDocument = listYamlBlocks(file).findLast(({ indent }) => indent === 0)
-      return lastDocument ? [{ file, block: lastDocument, valuesPath: wrapperChart?.key ?? [] }] : []
-    })
-}
+  const valuesFiles = [...listValuesFiles(cluster)]
+  if (wrapperChart) valuesFiles.push(getFile(wrapperChart.valuesFile))
 
-/** Guesses places in the blocks that have the version, name or namespace of a cluster. */
-function guessPlacesNearVersionOrName(cluster: TracedClusterWithFiles): readonly ValuesPlace[] {
-  const { version, versionRange, name, namespace, wrapperChart } = cluster
-  const fileLines = [version, versionRange, name, namespace].flatMap((field) => field?.location ?? [])
   const places: ValuesPlace[] = []
-  for (const { file: filePath, line } of fileLines) {
-    const file = cluster.getFile(filePath)
-    for (const { block, path: key } of listEntriesOnLine(file, line))
-      for (const path of guessValuesPaths(parseBlockContent(block) ?? {}, key))
-        places.push({ file, block, valuesPath: [...path, ...(wrapperChart?.key ?? [])] })
+  for (const file of valuesFiles) {
+    const hasValues = placesWithValues.some((place) => place.file === file && isBelowWrapperKey(cluster, place))
+    if (hasValues) continue
+    const lastDocument = listYamlBlocks(file).findLast(({ indent }) => indent === 0)
+    if (lastDocument) places.push({ file, block: lastDocument, valuesPath: getWrapperKeys(cluster) })
   }
   return places
 }
 
-/**
- * Guesses the paths at which a document accepts values, given that it has a virtual cluster's version or name
- * at `key`. For example, an Application with `spec.source.targetRevision` accepts them at
- * `spec.source.helm.valuesObject`.
- */
-function guessValuesPaths(document: JsonObject, key: Path): readonly Path[] {
-  const parent = key.slice(0, -1)
+/** Returns the keys under which a wrapper chart expects the values of vCluster, or none without such a chart. */
+function getWrapperKeys({ wrapperChart }: TracedClusterWithFiles): Path {
+  return wrapperChart?.key ?? []
+}
+
+/** Guesses places in the blocks that have the version, name or namespace of a cluster. */
+function guessPlacesNearVersionOrName(cluster: TracedClusterWithFiles): readonly ValuesPlace[] {
+  const places: ValuesPlace[] = []
+  for (const field of [cluster.version, cluster.versionRange, cluster.name, cluster.namespace]) {
+    if (!field) continue
+    const file = cluster.getFile(field.location.file)
+    for (const { block, path: fieldPath } of listEntriesOnLine(file, field.location.line)) {
+      const document = parseBlockContent(block) ?? {}
+      for (const guessedPath of guessValuesPaths(document, fieldPath)) {
+        places.push({ file, block, valuesPath: [...guessedPath, ...getWrapperKeys(cluster)] })
+      }
+    }
+  }
+  return places
+}
+
+/** Guesses the paths at which a document accepts values, given that it has a virtual cluster's version or name at `fieldPath`. For example, an Application with `spec.source.targetRevision` accepts them at `spec.source.helm.valuesObject`. */
+function guessValuesPaths(document: JsonObject, fieldPath: Path): readonly Path[] {
+  const parentPath = fieldPath.slice(0, -1)
   if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
-  if (key.at(-1) === 'targetRevision') return guessArgoValuesPaths(document, parent)
+  if (fieldPath.at(-1) === 'targetRevision') return guessArgoValuesPaths(document, parentPath)
+
   // The version of a chart in the repository is not in the Application, so only its name leads here.
-  if (document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path']))
-    return guessArgoValuesPaths(document, ['spec', 'source'])
-  // An entry of Kustomize's `helmCharts`, such as `helmCharts[0]`.
-  if (parent[0] === 'helmCharts' && parent.length === 2) return [[...parent, 'valuesInline']]
+  const isApplicationOfLocalChart = document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path'])
+  if (isApplicationOfLocalChart) return guessArgoValuesPaths(document, ['spec', 'source'])
+
+  const isKustomizeHelmChartsItem = parentPath[0] === 'helmCharts' && parentPath.length === 2
+  if (isKustomizeHelmChartsItem) return [[...parentPath, 'valuesInline']]
+
   // In the parameters for an ApplicationSet, any empty map may take the values, such as `overrides: {}`.
-  return Object.entries(read.object(document, parent)).flatMap(([name, value]) =>
-    isSameJson(value, {}) ? [[...parent, name]] : [],
-  )
+  const siblings = Object.entries(read.object(document, parentPath))
+  return siblings.filter(([, value]) => isSameJson(value, {})).map(([key]) => [...parentPath, key])
 }
 
 /** Argo CD ignores `helm.values` if `helm.valuesObject` exists, so adding it would drop those values. */
-const guessArgoValuesPaths = (document: JsonObject, source: Path): readonly Path[] =>
-  getAtPath(document, [...source, 'helm', 'values']) ? [] : [[...source, 'helm', 'valuesObject']]
+function guessArgoValuesPaths(document: JsonObject, sourcePath: Path): readonly Path[] {
+  const valuesText = getAtPath(document, [...sourcePath, 'helm', 'values'])
+  return valuesText ? [] : [[...sourcePath, 'helm', 'valuesObject']]
+}

@@ -19,7 +19,8 @@ async function blueAfter(texts: Texts, values: JsonObject): Promise<JsonObject> 
   }))
   const [red, blue] = members
   assert(red && blue)
-  return applyChangesToRelative(diffValues(red.cluster.importedRelease.values, values), members, blue)
+  const changes = diffValues(red.cluster.importedRelease.values, values)
+  return applyChangesToRelative({ changes, relative: blue, editedClusterAndRelatives: members })
 }
 
 test('relatives share a file', async () => {

@@ -5,118 +5,136 @@ import {
   getAtPath,
   type Json,
   type JsonObject,
-  type Path,
   type PathChange,
   toSetOrUnsetEdit,
 } from '../../core/index.ts'
 import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
-import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
+import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import type { Release } from '../../core/config.ts'
 
-// Applies a change of one virtual cluster to its "relatives": the other virtual clusters of the
-// same tool that share a file with it, such as the overlays of one Kustomize base.
+// Applies a change of one virtual cluster to its relatives: the other virtual clusters of the same tool that
+// share a file with it, such as the overlays of one Kustomize base.
 
-/**
- * Lists the files that contribute to a cluster, and the file of the nearest Flux or Argo CD object that
- * installs it.
- */
-function listDefiningPaths({ tracedCluster }: ImportedCluster): readonly string[] {
-  if (!tracedCluster) return []
-  const [nearestOwner] = tracedCluster.gitOpsOwners ?? []
-  return [
-    ...listClusterFilePaths(tracedCluster),
-    ...(tracedCluster.gitOpsValuesFiles ?? []),
-    ...(nearestOwner ? [nearestOwner.file] : []),
-  ]
-}
-
-/**
- * Returns `cluster`, followed by its relatives. A release for which we found no installer is only related to
- * others of that kind.
- */
-export function listClusterAndRelatives(
-  clusters: readonly ImportedCluster[],
-  cluster: ImportedCluster,
-): readonly ImportedCluster[] {
-  const clusterFilePaths = new Set(listDefiningPaths(cluster))
-  const isRelated = (other: ImportedCluster): boolean =>
-    other !== cluster &&
-    (other.isInstallerFound !== false || cluster.isInstallerFound === false) &&
-    other.tracedCluster?.tool === cluster.tracedCluster?.tool &&
-    listDefiningPaths(other).some((path) => clusterFilePaths.has(path))
-  return [cluster, ...clusters.filter(isRelated)]
-}
-
-/**
- * Adapts a value from the release `from` to the release `to`: `release: red` in a selector becomes
- * `release: blue`.
- */
-function adaptToRelease(value: Json | undefined, from: Release, to: Release): Json | undefined {
-  // A name such as "prod" may also be the name of a storage class, so a value that is only that name is left
-  // alone.
-  if (value === undefined || value === from.name) return value
-  const replaceNameAndNamespace = (text: string): string =>
-    text
-      .split(from.namespace)
-      .map((part) => replaceName(part, from.name, to.name))
-      .join(to.namespace)
-  const adaptString = (key: string, text: string): string => {
-    if (text === from.name) return key === 'release' ? to.name : text
-    // An address such as `red.team-a.svc` contains both.
-    return text.includes(`.${from.namespace}`) ? replaceNameAndNamespace(text) : text
-  }
-  return JSON.parse(JSON.stringify(value), (key, nestedValue: Json) =>
-    typeof nestedValue === 'string' ? adaptString(key, nestedValue) : nestedValue,
-  ) as Json
-}
-
-/** A virtual cluster that takes part in a change. */
+/** A virtual cluster, with the name and namespace of its release. */
 export interface Relative {
   readonly cluster: ImportedCluster
   readonly release: Release
 }
 
-const findSettingLine = ({ tracedCluster }: ImportedCluster, path: Path): FileLine | undefined =>
-  getTracedValue(tracedCluster?.values, path)?.location
+interface RelativeChangeRequest {
+  /** The changes that the user has made to the edited cluster. */
+  readonly changes: readonly PathChange[]
+  readonly relative: Relative
+  /** The edited cluster comes first. The whole list tells which files `relative` shares with others. */
+  readonly editedClusterAndRelatives: readonly Relative[]
+}
+
+interface ReleaseRenaming {
+  readonly oldRelease: Release
+  readonly newRelease: Release
+}
+
+/**
+ * Returns `cluster`, followed by its relatives. Clusters for which we found no installer are left out, unless
+ * `cluster` has none either.
+ */
+export function listClusterAndRelatives(
+  clusters: readonly ImportedCluster[],
+  cluster: ImportedCluster,
+): readonly ImportedCluster[] {
+  const ownFilePaths = new Set(listDefiningFilePaths(cluster))
+  const relatives = clusters.filter((other) => {
+    if (other === cluster) return false
+    if (lacksInstaller(other) && !lacksInstaller(cluster)) return false
+    const hasSameTool = other.tracedCluster?.tool === cluster.tracedCluster?.tool
+    return hasSameTool && listDefiningFilePaths(other).some((filePath) => ownFilePaths.has(filePath))
+  })
+  return [cluster, ...relatives]
+}
 
 /**
  * Returns the values of a relative after the changes that the user has made to another virtual cluster. As
  * with an edit of the shared file, a setting that the relative overrides for itself stays.
- * @param participants all virtual clusters of the change, starting with the one that the user has edited
  */
-export function applyChangesToRelative(
-  changes: readonly PathChange[],
-  participants: readonly Relative[],
-  relative: Relative,
-): JsonObject {
-  const { cluster, release } = relative
-  const { values } = cluster.importedRelease
-  const editedRelease = participants[0]?.release
-  if (!editedRelease) return values
+export function applyChangesToRelative(request: RelativeChangeRequest): JsonObject {
+  const { changes, relative, editedClusterAndRelatives } = request
+  const [editedCluster] = editedClusterAndRelatives
+  let { values } = relative.cluster.importedRelease
+  if (!editedCluster) return values
 
-  const isSharedFile = (filePath: string): boolean =>
-    participants.some(
-      ({ cluster: other }) =>
-        other !== cluster &&
-        other.tracedCluster &&
-        listClusterFilePaths(other.tracedCluster).includes(filePath),
-    )
-
-  const isOverriddenByRelative = ({ path, before }: PathChange): boolean => {
-    const value = getAtPath(values, path)
-    const line = findSettingLine(cluster, path)
-    if (!line) return false
-    const hasSameOldValue =
-      isSameJson(value, adaptToRelease(before, editedRelease, release)) || isSameJson(value, before)
-    if (hasSameOldValue) return false
-    return Array.isArray(value) || !isSharedFile(line.file)
+  const renaming = { oldRelease: editedCluster.release, newRelease: relative.release }
+  for (const change of changes) {
+    if (isOverriddenByRelative(change, request, renaming)) continue
+    const edit = toSetOrUnsetEdit({ path: change.path, after: renameReleaseInValue(change.after, renaming) })
+    values = applyEditToValues(values, edit)
   }
+  return values
+}
 
-  return changes
-    .filter((change) => !isOverriddenByRelative(change))
-    .map(({ path, after }) =>
-      toSetOrUnsetEdit({ path, after: adaptToRelease(after, editedRelease, release) }),
-    )
-    .reduce(applyEditToValues, values)
+/**
+ * Lists the files that contribute to a cluster, and the file of the nearest Flux or Argo CD object that
+ * installs it.
+ */
+function listDefiningFilePaths({ tracedCluster }: ImportedCluster): readonly string[] {
+  if (!tracedCluster) return []
+  const filePaths = [...listClusterFilePaths(tracedCluster), ...(tracedCluster.gitOpsValuesFiles ?? [])]
+  const [nearestOwner] = tracedCluster.gitOpsOwners ?? []
+  if (nearestOwner) filePaths.push(nearestOwner.file)
+  return filePaths
+}
+
+/** Checks whether the relative has its own value for a changed setting. */
+function isOverriddenByRelative(
+  { path, before: oldValueOfEditedCluster }: PathChange,
+  { relative: { cluster }, editedClusterAndRelatives }: RelativeChangeRequest,
+  renaming: ReleaseRenaming,
+): boolean {
+  const settingLocation = getTracedValue(cluster.tracedCluster?.values, path)?.location
+  // The relative does not set this value at all.
+  if (!settingLocation) return false
+
+  const value = getAtPath(cluster.importedRelease.values, path)
+  const hasSameOldValue =
+    isSameJson(value, renameReleaseInValue(oldValueOfEditedCluster, renaming)) ||
+    isSameJson(value, oldValueOfEditedCluster)
+  if (hasSameOldValue) return false
+
+  // A change replaces a list as a whole, so the items in which the relative differs would be lost.
+  if (Array.isArray(value)) return true
+  const isSetInSharedFile = editedClusterAndRelatives.some(
+    ({ cluster: other }) => other !== cluster && usesFile(other, settingLocation.file),
+  )
+  return !isSetInSharedFile
+}
+
+function usesFile({ tracedCluster }: ImportedCluster, filePath: string): boolean {
+  return tracedCluster !== null && listClusterFilePaths(tracedCluster).includes(filePath)
+}
+
+/** Adapts all texts in a value to another release: `release: red` in a selector becomes `release: blue`. */
+function renameReleaseInValue(value: Json | undefined, renaming: ReleaseRenaming): Json | undefined {
+  if (value === undefined) return undefined
+  // `JSON.parse` calls this function for each nested value, with its key.
+  const renameIfText = (key: string, nestedValue: Json): Json =>
+    typeof nestedValue === 'string' ? renameReleaseInText(key, nestedValue, renaming) : nestedValue
+  return JSON.parse(JSON.stringify(value), renameIfText) as Json
+}
+
+function renameReleaseInText(key: string, text: string, { oldRelease, newRelease }: ReleaseRenaming): string {
+  // A bare name such as "prod" may also be that of a storage class, so it is only replaced under the key
+  // `release`.
+  if (text === oldRelease.name) return key === 'release' ? newRelease.name : text
+
+  // A service hostname such as `red.team-a.svc` contains both the name and the namespace.
+  const isServiceHostname = text.includes(`.${oldRelease.namespace}`)
+  if (!isServiceHostname) return text
+  const partsAroundNamespace = text.split(oldRelease.namespace)
+  const renamedParts = partsAroundNamespace.map((part) => replaceName(part, oldRelease.name, newRelease.name))
+  return renamedParts.join(newRelease.namespace)
+}
+
+/** `isInstallerFound` is null if we cannot tell, which does not count. */
+function lacksInstaller(cluster: ImportedCluster): boolean {
+  return cluster.isInstallerFound === false
 }

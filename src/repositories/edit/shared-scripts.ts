@@ -15,123 +15,144 @@ import {
   type TextTemplate,
 } from '../../core/text/shell/template.ts'
 
-// Turns the same blocks of several virtual clusters into one block with variables, and writes the scripts
-// that set these variables: for each cluster in turn, or for the one that the reader has chosen.
+// Turns blocks of a plan that differ only in the names of their virtual clusters into one block with variables. It also builds the scripts that set these variables: for each cluster in turn, or for the one that the reader has chosen.
 
-/**
- * What sets the commands of a virtual cluster apart. Each field becomes a shell variable. `app` is the name
- * of its Application or HelmRelease, and is only set if it does not follow from the other two.
- */
-export type ClusterAddress = Readonly<Record<'namespace' | 'name', string>> & { readonly app?: string }
+/** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
+export type ClusterNames = {
+  readonly namespace: string
+  readonly name: string
+  /** The name of its Application or HelmRelease. It is only set if it does not follow from the other two. */
+  readonly app?: string
+}
 
-/** Formats an address as the scripts list it: `team-red/red`. */
-export const formatClusterAddress = ({ namespace, name, app }: ClusterAddress): string =>
-  [namespace, name, ...(app === undefined ? [] : [app])].join('/')
-
-/** Scripts use the parts of an address without quotation marks, so only names of Kubernetes are safe. */
-export const isPlainAddress = (address: ClusterAddress): boolean =>
-  Object.values(address).every((part) => /^[a-z\d][a-z\d.-]*$/.test(part))
+/** Matches a name that Kubernetes could have, such as `team-red`. */
+const kubernetesNamePattern = /^[a-z\d][a-z\d.-]*$/
 
 /** Matches the lines at the top of a block that the reader fills in, such as `BACKUP='NAME'`. */
-const declarationsPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
+const fillInLinesPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
 
-export const readDeclarations = ({ text }: PrintedCommand): string =>
-  declarationsPattern.exec(text)?.[0] ?? ''
-
-/** Matches a use of a variable that the shared scripts set themselves. */
+/** Matches a use of a variable that the scripts of this file set themselves, such as `$name` or `${cluster`. */
 const reservedVariablePattern = /\$\{?(?:clusters?|namespace|name|app)\b/
 
-/**
- * Returns the one block that stands for the block of each address, or null if they differ in more than their
- * address. The commands of the result need `runForEach` or `runForChosen`, unless they were all equal.
- */
-export function shareBlock(
-  blocks: readonly RunbookBlock[],
-  addresses: readonly ClusterAddress[],
-): RunbookBlock | null {
-  const findTemplateOfTexts = (texts: readonly string[]): TextTemplate | null =>
-    findTemplate(texts.map((text, index) => ({ text, values: addresses[index] ?? {} })))
-  const shareCode = (texts: readonly string[]): string | null => {
-    const template = findTemplateOfTexts(texts)
-    return template && formatShellTemplate(template)
-  }
+/** Splits `$cluster` at its first slash: `team-red/red` gives the namespace `team-red` and the name `red`. */
+const namespaceAndNameAssignments = 'namespace=${cluster%%/*}; name=${cluster#*/}'
 
-  // All words for the reader are compared at once, as JSON.
-  const proseTemplate = findTemplateOfTexts(
-    blocks.map((block) =>
-      JSON.stringify(block.kind === 'command' ? { ...block, text: '', programCalls: [] } : block),
-    ),
-  )
-  if (!proseTemplate) return null
-  const prose = JSON.parse(formatProseTemplate(proseTemplate)) as RunbookBlock
-  const commands = blocks.filter((block) => block.kind === 'command')
-  const [first] = commands
-  if (prose.kind !== 'command' || !first) return prose
-  if (commands.every(({ text }) => text === first.text))
-    return { ...prose, text: first.text, programCalls: first.programCalls }
+/** Splits `$name` once more: `red/red-app` gives the app `red-app` and the name `red`. */
+const appAssignments = 'app=${name#*/}; name=${name%/*}'
 
-  const text = shareCode(commands.map((block) => block.text))
-  const hasSameDeclarations = new Set(commands.map(readDeclarations)).size === 1
-  if (text === null || !hasSameDeclarations || reservedVariablePattern.test(first.text)) return null
-  const calls = first.programCalls.map((call, index) => ({
-    ...call,
-    text: shareCode(commands.map((block) => block.programCalls[index]?.text ?? '')) ?? call.text,
-  }))
-  return { ...prose, text, programCalls: calls }
-}
-
-/** Sets the variables of an address from the text in `$cluster`. */
-const splitAddress = (hasApp: boolean): PrintedCommand => ({
-  text: `namespace=\${cluster%%/*}; name=\${cluster#*/}${hasApp ? '; app=${name#*/}; name=${name%/*}' : ''}`,
-  programCalls: [],
-})
-
-const hasAppPart = (addresses: readonly ClusterAddress[]): boolean => addresses[0]?.app !== undefined
-
-/**
- * Ends the script if the commands before it failed. `set -e` would miss a failure within `a && b`, and `||`
- * right after a procedure would turn off the `set -e` of that procedure.
- */
+/** Ends the script if the commands before it failed. `set -e` would miss a failure within `a && b`. Those commands may also be a subshell with its own `set -e`, which a `||` right after it would turn off. */
 const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
 
-/**
- * Runs the commands for one virtual cluster after the other, and stops at the first failure. The script has
- * its own list, so that no variable from another plan can direct it.
- * @param isGuarded whether to make sure first that kubectl finds all of them
- */
-export function runForEach(
-  addresses: readonly ClusterAddress[],
-  commands: readonly PrintedCommand[],
-  isGuarded: boolean,
-): PrintedCommand {
-  const loop = (...body: readonly PrintedCommand[]): PrintedCommand =>
-    buildLoopOverVariable('cluster', 'clusters', splitAddress(hasAppPart(addresses)), ...body)
-  const guard = assertReleaseExists({ shellText: '"$namespace"' }, { shellText: '"$name"' })
-  return shellCode`(${indentCommands([
-    shellCode`trap 'exit 130' INT HUP TERM`,
-    assignShellVariable('clusters', addresses.map(formatClusterAddress).join(' ')),
-    ...(isGuarded ? [loop(guard, stopAfterFailure)] : []),
-    loop(shellCode`echo "== $cluster"`, ...commands.flatMap((command) => [command, stopAfterFailure])),
-  ])})`
+/** Formats the names as the scripts list them: `team-red/red`, or `team-red/red/red-app`. */
+export function formatClusterNames({ namespace, name, app }: ClusterNames): string {
+  return app === undefined ? `${namespace}/${name}` : `${namespace}/${name}/${app}`
 }
 
-/** Runs a block for the virtual cluster in `$CLUSTER`, and only if that is one of `addresses`. */
-export function runForChosen(
-  addresses: readonly ClusterAddress[],
-  block: RunbookCommandBlock,
+/** Scripts use the names without quotation marks, so only names of Kubernetes are safe. */
+export function areNamesSafeUnquoted(names: ClusterNames): boolean {
+  return Object.values(names).every((name) => kubernetesNamePattern.test(name))
+}
+
+/** Returns the lines at the top of a command that the reader fills in, or an empty text. */
+export function readFillInLines({ text }: PrintedCommand): string {
+  return fillInLinesPattern.exec(text)?.[0] ?? ''
+}
+
+/**
+ * Returns one block that stands for the block of each cluster, or null if they differ in more than their names. For example, `helm status red` and `helm status blue` give one command that reads `$name`. Such a command needs `buildLoopOverClusters` or `buildScriptForChosenCluster` around it.
+ * @param clusterNames the names for each of `blocks`, in the same order
+ */
+export function parameterizeBlock(blocks: readonly RunbookBlock[], clusterNames: readonly ClusterNames[]): RunbookBlock | null {
+  const blockWithoutCode = parameterizeExplanations(blocks, clusterNames)
+  if (blockWithoutCode?.kind !== 'command') return blockWithoutCode
+  const commands = blocks.filter((block) => block.kind === 'command')
+  const code = parameterizeCommand(commands, clusterNames)
+  return code && { ...blockWithoutCode, text: code.text, programCalls: code.programCalls }
+}
+
+/** Builds a script that runs the commands for one virtual cluster after the other, and stops at the first failure. The script contains its list of clusters, so a variable that another plan has left in the shell cannot change which ones it touches. */
+export function buildLoopOverClusters(
+  clusterNames: readonly ClusterNames[],
+  commands: readonly PrintedCommand[],
+  { shouldCheckReleasesFirst }: { readonly shouldCheckReleasesFirst: boolean },
 ): PrintedCommand {
-  const declarations = readDeclarations(block)
-  const choices = { shellText: [...new Set(addresses.map(formatClusterAddress))].join('|') }
+  const buildLoop = (...body: readonly PrintedCommand[]): PrintedCommand =>
+    buildLoopOverVariable('cluster', 'clusters', buildNameAssignments(clusterNames), ...body)
+  const scriptLines = [
+    shellCode`trap 'exit 130' INT HUP TERM`,
+    assignShellVariable('clusters', clusterNames.map(formatClusterNames).join(' ')),
+  ]
+  if (shouldCheckReleasesFirst) {
+    const releaseCheck = assertReleaseExists({ shellText: '"$namespace"' }, { shellText: '"$name"' })
+    scriptLines.push(buildLoop(releaseCheck, stopAfterFailure))
+  }
+  const stoppingCommands = commands.flatMap((command) => [command, stopAfterFailure])
+  scriptLines.push(buildLoop(shellCode`echo "== $cluster"`, ...stoppingCommands))
+  return shellCode`(${indentCommands(scriptLines)})`
+}
+
+/** Builds a script that runs a block for the virtual cluster that the reader has put into `$CLUSTER`, but only if that is one of `clusterNames`. The script copies the choice to `$cluster`, as if it were one turn of a loop. */
+export function buildScriptForChosenCluster(clusterNames: readonly ClusterNames[], block: RunbookCommandBlock): PrintedCommand {
+  const fillInLines = readFillInLines(block)
+  const remainingCommand = { text: block.text.slice(fillInLines.length), programCalls: block.programCalls }
+  const choices = { shellText: [...new Set(clusterNames.map(formatClusterNames))].join('|') }
+  const choiceCheck = shellCode`case "$cluster" in${indentCommands([
+    shellCode`${choices}) echo "== $cluster" ;;`,
+    shellCode`*) echo 'Stopped: CLUSTER is not in the list of this step.' >&2; exit 1 ;;`,
+  ])}esac`
   const script = shellCode`(${indentCommands([
     assignShellVariable('cluster', { shellText: '${CLUSTER:-}' }),
-    shellCode`case "$cluster" in${indentCommands([
-      shellCode`${choices}) echo "== $cluster" ;;`,
-      shellCode`*) echo 'Stopped: CLUSTER is not in the list of this step.' >&2; exit 1 ;;`,
-    ])}esac`,
-    splitAddress(hasAppPart(addresses)),
-    { text: block.text.slice(declarations.length), programCalls: block.programCalls },
+    choiceCheck,
+    buildNameAssignments(clusterNames),
+    remainingCommand,
   ])})`
-  return declarations === ''
-    ? script
-    : joinCommandLines({ text: declarations.trimEnd(), programCalls: [] }, script)
+  if (fillInLines === '') return script
+  return joinCommandLines({ text: fillInLines.trimEnd(), programCalls: [] }, script)
+}
+
+/** Replaces the names by `NAME` and `NAMESPACE` in everything but the shell code, which is left empty. Each block is converted to JSON, so that one template covers all of its fields. */
+function parameterizeExplanations(blocks: readonly RunbookBlock[], clusterNames: readonly ClusterNames[]): RunbookBlock | null {
+  const jsonTexts = blocks.map((block) => {
+    const blockWithoutCode = block.kind === 'command' ? { ...block, text: '', programCalls: [] } : block
+    return JSON.stringify(blockWithoutCode)
+  })
+  const template = inferCommonTemplate(jsonTexts, clusterNames)
+  return template && (JSON.parse(formatProseTemplate(template)) as RunbookBlock)
+}
+
+/** Replaces the names by shell variables in the text of a command, and in its list of program calls. */
+function parameterizeCommand(commands: readonly PrintedCommand[], clusterNames: readonly ClusterNames[]): PrintedCommand | null {
+  const [firstCommand] = commands
+  if (!firstCommand) return null
+  const texts = commands.map(({ text }) => text)
+  if (texts.every((text) => text === firstCommand.text)) return firstCommand
+
+  const commonText = parameterizeShellText(texts, clusterNames)
+  const hasSameFillInLines = new Set(commands.map(readFillInLines)).size === 1
+  // The script around the command would overwrite such a variable.
+  const usesReservedVariable = reservedVariablePattern.test(firstCommand.text)
+  if (commonText === null || !hasSameFillInLines || usesReservedVariable) return null
+
+  const programCalls = firstCommand.programCalls.map((call, position) => {
+    const callTexts = commands.map((command) => command.programCalls[position]?.text ?? '')
+    return { ...call, text: parameterizeShellText(callTexts, clusterNames) ?? call.text }
+  })
+  return { text: commonText, programCalls }
+}
+
+function parameterizeShellText(texts: readonly string[], clusterNames: readonly ClusterNames[]): string | null {
+  const template = inferCommonTemplate(texts, clusterNames)
+  return template && formatShellTemplate(template)
+}
+
+/** Returns the template that gives each text when the names at the same position are filled in, or null if there is none. */
+function inferCommonTemplate(texts: readonly string[], clusterNames: readonly ClusterNames[]): TextTemplate | null {
+  return findTemplate(texts.map((text, position) => ({ text, values: clusterNames[position] ?? {} })))
+}
+
+/** Builds the line that sets `$namespace`, `$name` and, if the clusters have one, `$app` from `$cluster`. */
+function buildNameAssignments(clusterNames: readonly ClusterNames[]): PrintedCommand {
+  const hasApp = clusterNames[0]?.app !== undefined
+  const text = hasApp ? `${namespaceAndNameAssignments}; ${appAssignments}` : namespaceAndNameAssignments
+  return { text, programCalls: [] }
 }

@@ -1,32 +1,44 @@
 import { isOldFolderLine, type Json, type PathChange } from '../../core/index.ts'
 
-// Earlier versions of the wizard generated an S3 backup job whose script has shell variables. Flux replaces
-// such variables by mistake, so the evaluated text differs from the text in the file, and the fix cannot be
-// written like a normal edit. `isOldFolderLine` recognises the affected line of that script.
+// Writes the repair of an old S3 backup job back to the user's file. The script of that job has a faulty line with shell variables, which Flux substitutes by mistake. We compute changes on the substituted text, so the variables of all other lines must be put back before the new text goes into the file.
 
 /**
- * Returns the text to write for a change of manifests that contain that job. Unchanged lines keep their
- * variables. Returns null for other texts, and if a line with one of the user's own variables changes.
+ * Returns the new text of a change, in which unchanged lines have their variables again. Returns null if the text is not such a job, or if a line with one of the user's own variables changes.
  * @param textInFile the value as it is written, which becomes `before` when Flux substitutes the variables
  */
-export function repairSubstitutedJob(
-  textInFile: Json | undefined,
-  { before, after }: PathChange,
-): string | null {
+export function repairSubstitutedJob(textInFile: Json | undefined, { before, after }: PathChange): string | null {
   if (typeof textInFile !== 'string' || typeof before !== 'string' || typeof after !== 'string') return null
-  const [linesInFile, oldLines, newLines] = [textInFile.split('\n'), before.split('\n'), after.split('\n')]
-  if (linesInFile.length !== oldLines.length || !linesInFile.some(isOldFolderLine)) return null
-  // Maps each line after the substitution to its original in the file.
-  const originalByLine = new Map<string, string>()
-  for (const [index, line] of oldLines.entries()) {
-    const original = linesInFile[index] ?? line
-    // Two different lines with the same result cannot be told apart.
-    if ((originalByLine.get(line) ?? original) !== original) return null
-    originalByLine.set(line, original)
+  const writtenLines = textInFile.split('\n')
+  const hasFaultyLine = writtenLines.some(isOldFolderLine)
+  if (!hasFaultyLine) return null
+  const writtenBySubstitutedLine = pairLines(before.split('\n'), writtenLines)
+  if (!writtenBySubstitutedLine) return null
+
+  const newLines = after.split('\n')
+  if (losesUserVariable(writtenBySubstitutedLine, new Set(newLines))) return null
+  return newLines.map((line) => writtenBySubstitutedLine.get(line) ?? line).join('\n')
+}
+
+/** Maps each substituted line to the line in the file. Returns null if the numbers of lines differ, or if two different lines have the same result, so that they cannot be told apart. */
+function pairLines(substitutedLines: readonly string[], writtenLines: readonly string[]): ReadonlyMap<string, string> | null {
+  if (substitutedLines.length !== writtenLines.length) return null
+  const writtenBySubstitutedLine = new Map<string, string>()
+  for (const [index, substitutedLine] of substitutedLines.entries()) {
+    const writtenLine = writtenLines[index] ?? substitutedLine
+    const earlierWrittenLine = writtenBySubstitutedLine.get(substitutedLine)
+    const isAmbiguous = earlierWrittenLine !== undefined && earlierWrittenLine !== writtenLine
+    if (isAmbiguous) return null
+    writtenBySubstitutedLine.set(substitutedLine, writtenLine)
   }
-  const remainingLines = new Set(newLines)
-  const losesVariable = [...originalByLine].some(
-    ([line, original]) => line !== original && !remainingLines.has(line) && !isOldFolderLine(original),
-  )
-  return losesVariable ? null : newLines.map((line) => originalByLine.get(line) ?? line).join('\n')
+  return writtenBySubstitutedLine
+}
+
+/** Checks whether the change removes or edits a line with a variable, other than the faulty line. */
+function losesUserVariable(writtenBySubstitutedLine: ReadonlyMap<string, string>, newLines: ReadonlySet<string>): boolean {
+  for (const [substitutedLine, writtenLine] of writtenBySubstitutedLine) {
+    const hasVariable = substitutedLine !== writtenLine
+    const isChanged = !newLines.has(substitutedLine)
+    if (hasVariable && isChanged && !isOldFolderLine(writtenLine)) return true
+  }
+  return false
 }

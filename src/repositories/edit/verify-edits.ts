@@ -1,36 +1,25 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { coalesceValues, isSameJson } from '../../core/index.ts'
+import { coalesceValues, isSameJson, type JsonObject } from '../../core/index.ts'
 import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { listBystanders } from './file-sharing.ts'
 
-// Checks the virtual clusters of the edited files. One that has a task must have that task's values and
-// version. All others must be unchanged, except for "bystanders": releases for which we found no installer.
+// Checks the virtual clusters of the edited files. One that has a task must have that task's values and version. All others must be unchanged, except for those without an installer, which probably do not run.
 
-/**
- * Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a
- * wrong result; empty if none is wrong.
- */
+/** Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a wrong result; empty if none is wrong. */
 export function findSuspectTasks(
   clustersBefore: readonly ImportedCluster[],
   clustersAfter: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ClusterEditTask[] {
-  const bystanders = new Set(listBystanders(clustersBefore, tasks))
-  const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
-  const wrongClusters = listWrongClusters(clustersBefore, clustersAfter, tasks).filter(
-    (cluster) => !bystanders.has(cluster),
-  )
-  if (wrongClusters.length === 0 && clustersAfter.length === clustersBefore.length) return []
-  const filesOfHarmedClusters = new Set(
-    wrongClusters.filter((cluster) => !editedClusters.has(cluster)).flatMap(listClusterFiles),
-  )
-  const suspects = tasks.filter(
-    ({ cluster }) =>
-      wrongClusters.includes(cluster) ||
-      listClusterFiles(cluster).some((file) => filesOfHarmedClusters.has(file)),
-  )
-  return suspects.length > 0 ? suspects : tasks
+  const ignoredClusters = new Set(listBystanders(clustersBefore, tasks))
+  const wrongClusters = listWrongClusters(clustersBefore, clustersAfter, tasks).filter((cluster) => !ignoredClusters.has(cluster))
+  const isClusterAddedOrRemoved = clustersAfter.length !== clustersBefore.length
+  if (wrongClusters.length === 0 && !isClusterAddedOrRemoved) return []
+
+  const relatedTasks = listTasksTouchingClusters(tasks, wrongClusters)
+  // If no task is related to what went wrong, any of them may be the cause.
+  return relatedTasks.length > 0 ? relatedTasks : tasks
 }
 
 /** Lists the virtual clusters that the edits did not leave in their desired state. */
@@ -39,48 +28,53 @@ export function listWrongClusters(
   clustersAfter: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
-  const inputAfterByLabel = new Map(
-    clustersAfter.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease]),
-  )
+  const releaseAfterByLabel = new Map(clustersAfter.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease]))
   const taskByCluster = new Map(tasks.map((task) => [task.cluster, task]))
-  return clustersBefore.filter(
-    (cluster) =>
-      !hasDesiredState(
-        cluster.importedRelease,
-        inputAfterByLabel.get(cluster.uniqueLabel),
-        taskByCluster.get(cluster),
-      ),
+  return clustersBefore.filter((cluster) => {
+    const releaseAfter = releaseAfterByLabel.get(cluster.uniqueLabel)
+    if (!releaseAfter) return true
+    return !hasDesiredState(cluster.importedRelease, releaseAfter, taskByCluster.get(cluster))
+  })
+}
+
+/** Checks whether the files already select `version`. A range counts as having every patch release of its minor version. */
+export function hasVersion({ exactChartVersion, declaredChart }: ImportedRelease, version: string): boolean {
+  if (exactChartVersion !== null) return exactChartVersion === version
+  return declaredChart?.minor === toMinorVersion(version)
+}
+
+/** Returns `0.35` for `0.35.1`. */
+export function toMinorVersion(version: string): string {
+  return version.split('.', 2).join('.')
+}
+
+/** Lists the tasks that edit one of `wrongClusters`, or that share a file with one that should not have changed at all. */
+function listTasksTouchingClusters(tasks: readonly ClusterEditTask[], wrongClusters: readonly ImportedCluster[]): readonly ClusterEditTask[] {
+  const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
+  const wrongUneditedClusters = wrongClusters.filter((cluster) => !editedClusters.has(cluster))
+  const filesOfUneditedClusters = new Set(wrongUneditedClusters.flatMap(listClusterFiles))
+  return tasks.filter(
+    ({ cluster }) => wrongClusters.includes(cluster) || listClusterFiles(cluster).some((file) => filesOfUneditedClusters.has(file)),
   )
 }
 
 /** Checks the result for one virtual cluster. Without a task, it must be unchanged. */
-function hasDesiredState(
-  before: ImportedRelease,
-  after: ImportedRelease | undefined,
-  task: ClusterEditTask | undefined,
-): boolean {
-  if (!after || !isSameJson({ ...after.release }, { ...before.release })) return false
-  const { values = before.values, defaults = {}, version = null } = task ?? {}
-  const isVersionRight =
-    version === null
-      ? after.exactChartVersion === before.exactChartVersion &&
-        after.declaredChart?.minor === before.declaredChart?.minor
-      : hasVersion(after, version)
-  // The values may differ in settings that only repeat a chart default.
-  return (
-    isVersionRight &&
-    (isSameJson(after.values, values) ||
-      isSameJson(coalesceValues(defaults, after.values), coalesceValues(defaults, values)))
-  )
+function hasDesiredState(before: ImportedRelease, after: ImportedRelease, task: ClusterEditTask | undefined): boolean {
+  // The copies only give the name and namespace the type of a JSON object.
+  const hasSameNames = isSameJson({ ...after.release }, { ...before.release })
+  if (!hasSameNames) return false
+  if (!task) return hasSameChartVersion(before, after) && areValuesEquivalent(after.values, before.values, {})
+
+  const isVersionRight = task.version === null ? hasSameChartVersion(before, after) : hasVersion(after, task.version)
+  return isVersionRight && areValuesEquivalent(after.values, task.values, task.defaults)
 }
 
-/**
- * Checks whether the files already select `version`. A range counts as having every patch release of its
- * minor version.
- */
-export const hasVersion = (input: ImportedRelease, version: string): boolean =>
-  input.exactChartVersion === null
-    ? input.declaredChart?.minor === toMinorVersion(version)
-    : input.exactChartVersion === version
+function hasSameChartVersion(before: ImportedRelease, after: ImportedRelease): boolean {
+  return after.exactChartVersion === before.exactChartVersion && after.declaredChart?.minor === before.declaredChart?.minor
+}
 
-export const toMinorVersion = (version: string): string => version.split('.', 2).join('.')
+/** The values may differ in settings that only repeat a chart default. */
+function areValuesEquivalent(actualValues: JsonObject, desiredValues: JsonObject, chartDefaults: JsonObject): boolean {
+  if (isSameJson(actualValues, desiredValues)) return true
+  return isSameJson(coalesceValues(chartDefaults, actualValues), coalesceValues(chartDefaults, desiredValues))
+}

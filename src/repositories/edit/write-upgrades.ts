@@ -1,4 +1,4 @@
-import type { FilePatch, PlanInput } from '../../core/operate/plan/plan.ts'
+import type { FilePatch, Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
@@ -23,24 +23,12 @@ import {
   computeEditedFiles,
 } from './write-back.ts'
 
-// The plan of a change consists of "upgrades", which are applied in turn. This module writes each to a copy
-// of the user's files, which gives a patch, or else instructions for an edit by hand. The "members" of a
-// change are the virtual clusters that get it.
+// The plan of a change consists of upgrades, which are applied in turn, and each of which may change the chart version, the values or both. This module writes each upgrade to a copy of the user's files. That gives a patch to download, or else instructions for an edit by hand.
 
 export interface WrittenUpgrades {
-  /**
-   * One patch per upgrade that could be written, with the files that it changes. For a pasted file, `text` is
-   * the whole new file.
-   */
-  readonly patches: readonly {
-    readonly name: string
-    readonly text: string
-    readonly files: readonly ChangedFile[]
-  }[]
-  /**
-   * Each changed file before the first and after the last required upgrade. Empty if there are
-   * `instructions`.
-   */
+  /** One patch per upgrade that could be written. */
+  readonly patches: readonly DownloadablePatch[]
+  /** Each changed file before the first and after the last required upgrade. Empty if there are `manualInstructions`. */
   readonly files: readonly ChangedFile[]
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
   readonly instructions: readonly string[]
@@ -48,147 +36,206 @@ export interface WrittenUpgrades {
   readonly editByUpgradeId: ReadonlyMap<string, FilePatch>
 }
 
-/**
- * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get
- * instructions too, because their patches would not apply to a hand-edited file.
- * @param canSwitchToAll whether the user has left out virtual clusters that share a file, and could get the
- *   change too
- */
+interface DownloadablePatch {
+  readonly name: string
+  /** A Git patch or, for a pasted file, the whole new file. */
+  readonly text: string
+  readonly files: readonly ChangedFile[]
+}
+
+type Upgrade = Plan['upgrades'][number]
+
+type WriteRequest = ClusterSource & { readonly planInput: PlanInput }
+
+interface WriteOptions {
+  /** Whether other virtual clusters share a file with this one, and the user could choose to change them too. */
+  readonly canIncludeRelatives: boolean
+}
+
+/** What is the same for all upgrades of a change. */
+interface WriteContext extends WriteOptions {
+  readonly request: WriteRequest
+  readonly clusterPlans: readonly ClusterUpgradePlan[]
+  readonly upgrades: readonly Upgrade[]
+}
+
+/** What the upgrades so far have produced. */
+interface WriteProgress {
+  /** All of the user's files, with the patches so far applied. */
+  patchedFiles: readonly NamedFile[]
+  requiredInstructions: readonly string[]
+  readonly patches: DownloadablePatch[]
+  readonly requiredChangeByFileName: Map<string, ChangedFile>
+  readonly editByUpgradeId: Map<string, FilePatch>
+}
+
+/** The result of editing a copy of the files for one upgrade. */
+interface UpgradeDraft {
+  readonly upgrade: Upgrade
+  readonly desiredStates: readonly DesiredClusterState[]
+  readonly allFilesBefore: readonly NamedFile[]
+  readonly allFilesAfter: readonly NamedFile[]
+  readonly changedFiles: readonly ChangedFile[]
+  readonly blockedTasks: readonly BlockedEditTask[]
+  /** The releases without an installer that the edit changes as a side effect. */
+  readonly otherChangedReleases: readonly string[]
+}
+
+/** A file for the user to download, and how the plan tells the user to apply it. */
+interface Download {
+  readonly name: string
+  readonly text: string
+  readonly planEdit: FilePatch
+}
+
+/** Matches a whole line that begins with `#`. */
+const commentLinePattern = /^\s*#.*\r?\n?/gm
+
+/** Matches the position before an extension such as `.yaml`. */
+const beforeExtensionPattern = /(?=\.\w+$)/
+
+/** Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get instructions too, because their patches would not apply to a hand-edited file. */
 export async function writeUpgrades(
-  request: ClusterSource & { readonly planInput: PlanInput },
-  members: readonly ClusterUpgradePlan[],
-  canSwitchToAll: boolean,
+  request: WriteRequest,
+  clusterPlans: readonly ClusterUpgradePlan[],
+  { canIncludeRelatives }: WriteOptions,
 ): Promise<WrittenUpgrades> {
-  const upgrades = mergeOrderedLists(members.map(({ plan }) => plan.upgrades))
-  const patchPrefix = members.length > 1 ? 'vclusters' : request.planInput.config.release.name
-  const editByUpgradeId = new Map<string, FilePatch>()
-  const patches: WrittenUpgrades['patches'][number][] = []
-  const requiredChanges = new Map<string, ChangedFile>()
-  let requiredInstructions: readonly string[] = []
-  let currentFiles = request.files
+  const upgrades = mergeOrderedLists(clusterPlans.map(({ plan }) => plan.upgrades))
+  const context: WriteContext = { request, clusterPlans, upgrades, canIncludeRelatives }
+  const progress: WriteProgress = {
+    patchedFiles: request.files,
+    requiredInstructions: [],
+    patches: [],
+    requiredChangeByFileName: new Map(),
+    editByUpgradeId: new Map(),
+  }
   let needsManualEdits = false
-  const lastRequiredUpgrade = upgrades.findLast(({ isOptional }) => !isOptional)
-
   for (const upgrade of upgrades) {
-    const desiredStates = await listDesiredStates(upgrade.id, currentFiles, members)
-    const result = await computeEditedFiles(currentFiles, desiredStates)
-    const changedFiles = result.changedFiles.map((file) => restoreByteOrderMark(file, request.files))
-    if (result.blockedClusterEdits.length > 0 || changedFiles.some(({ name }) => isUnsafePath(name)))
-      needsManualEdits = true
-
-    if (needsManualEdits) {
-      const instructions = [
-        ...(await listUpgradeInstructions(currentFiles, desiredStates, result.blockedClusterEdits)),
-        ...(canSwitchToAll && result.blockedClusterEdits.some(isBlockedBySharing)
-          ? [t`To change the others too, choose All at the top of Apply.`]
-          : []),
-      ]
-      editByUpgradeId.set(upgrade.id, { name: null, files: [], instructions })
-      if (!upgrade.isOptional) requiredInstructions = instructions
-      continue
-    }
-    if (changedFiles.length === 0) continue
-    // A comment with the version waits for the next patch. After the last upgrade it must be right, because
-    // we read the running version from it.
-    const isCommentOnly = await changesOnlyComments(currentFiles, desiredStates, changedFiles)
-    if (isCommentOnly && upgrade !== lastRequiredUpgrade) continue
-
-    // If there are several upgrades, each download gets a number and the name of its upgrade.
-    const suffix =
-      upgrades.length > 1
-        ? `-${patches.length + 1} ${upgrade.targetVersionLabel}`.trim().replaceAll(' ', '-')
-        : ''
-    const download = request.isPasted
-      ? createReplacementFile(changedFiles, suffix)
-      : createPatchFile(changedFiles, `${patchPrefix}${suffix}.patch`, request.files)
-    const { otherChangedReleases } = result
-    const warning =
-      otherChangedReleases.length > 0 ? describeChangedBystanders(otherChangedReleases) : undefined
-    editByUpgradeId.set(upgrade.id, { ...download.edit, warning, isCommentOnly })
-    patches.push({ name: download.name, text: download.text, files: changedFiles })
-    if (!upgrade.isOptional) accumulateChanges(requiredChanges, changedFiles)
-    currentFiles = result.files
+    const draft = await draftUpgrade(upgrade, progress.patchedFiles, context)
+    if (!canBecomePatch(draft)) needsManualEdits = true
+    if (needsManualEdits) await addManualInstructions(progress, draft, context)
+    else await addPatch(progress, draft, context)
   }
 
-  const files = requiredInstructions.length > 0 ? [] : [...requiredChanges.values()]
-  return { editByUpgradeId, patches, instructions: requiredInstructions, files }
+  const { editByUpgradeId, patches, requiredInstructions, requiredChangeByFileName } = progress
+  const requiredChanges = requiredInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
+  return { editByUpgradeId, patches, instructions: requiredInstructions, files: requiredChanges }
 }
 
-const isBlockedBySharing = ({ obstacles }: BlockedEditTask): boolean =>
-  obstacles.some(({ obstacle }) => obstacle === 'shared')
-
-/** Removes the lines that begin with #. */
-const removeComments = (text: string): string => text.replaceAll(/^\s*#.*\r?\n?/gm, '')
-
-/**
- * Checks whether an upgrade changes nothing but comments. The values are compared too, because a line that
- * begins with # may be part of a text, such as a Corefile.
- */
-async function changesOnlyComments(
-  files: readonly NamedFile[],
-  desiredStates: readonly DesiredClusterState[],
-  changedFiles: readonly ChangedFile[],
-): Promise<boolean> {
-  if (changedFiles.some(({ before, after }) => removeComments(before) !== removeComments(after))) return false
-  const tasks = await createEditTasks(await listClustersInFiles(files), desiredStates)
-  return tasks.every(({ changes }) => changes.length === 0)
-}
-
-/** Records the newest text of each changed file, and keeps the text that it had before its first change. */
-function accumulateChanges(
-  changeByName: Map<string, ChangedFile>,
-  changedFiles: readonly ChangedFile[],
-): void {
-  for (const file of changedFiles) {
-    const originalText = changeByName.get(file.name)?.before ?? file.before
-    changeByName.set(file.name, { ...file, before: originalText })
+async function draftUpgrade(
+  upgrade: Upgrade,
+  allFilesBefore: readonly NamedFile[],
+  { request, clusterPlans }: WriteContext,
+): Promise<UpgradeDraft> {
+  const desiredStates = await listDesiredStates(upgrade.id, allFilesBefore, clusterPlans)
+  const result = await computeEditedFiles(allFilesBefore, desiredStates)
+  return {
+    upgrade,
+    desiredStates,
+    allFilesBefore,
+    allFilesAfter: result.files,
+    changedFiles: result.changedFiles.map((file) => restoreByteOrderMark(file, request.files)),
+    blockedTasks: result.blockedClusterEdits,
+    otherChangedReleases: result.otherChangedReleases,
   }
 }
 
-/**
- * Lists the instructions for making one whole upgrade by hand, including the edits that we could have
- * written.
- */
-async function listUpgradeInstructions(
-  files: readonly NamedFile[],
-  desiredStates: readonly DesiredClusterState[],
-  blockedTasks: readonly BlockedEditTask[],
-): Promise<readonly string[]> {
-  const clusters = await listClustersInFiles(files)
+function canBecomePatch({ blockedTasks, changedFiles }: UpgradeDraft): boolean {
+  return blockedTasks.length === 0 && !changedFiles.some(({ name }) => isUnsafePath(name))
+}
+
+async function addManualInstructions(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
+  const instructions = await listUpgradeInstructions(draft)
+  if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
+    instructions.push(t`To change the others too, choose All at the top of Apply.`)
+  }
+  progress.editByUpgradeId.set(draft.upgrade.id, createEditWithoutPatch(instructions))
+  if (!draft.upgrade.isOptional) progress.requiredInstructions = instructions
+}
+
+/** Lists the instructions for making one whole upgrade by hand, including the edits that we could have written. */
+async function listUpgradeInstructions({ allFilesBefore, desiredStates, blockedTasks }: UpgradeDraft): Promise<string[]> {
+  const clusters = await listClustersInFiles(allFilesBefore)
   const tasks = await createEditTasks(clusters, desiredStates)
   const sharing = analyseFileSharing(clusters, tasks)
   const instructions = tasks.flatMap((task) => {
     const blockedTask = blockedTasks.find(({ cluster }) => cluster === task.cluster)
-    return listManualInstructions(
-      blockedTask ?? { ...task, obstacles: [], suggestedFiles: listChosenFiles(task, sharing) },
-    )
+    if (blockedTask) return listManualInstructions(blockedTask)
+    return listManualInstructions({ ...task, obstacles: [], suggestedFiles: listChosenFiles(task, sharing) })
   })
   return [...new Set(instructions)]
 }
 
-/** A file for the user to download. `edit` tells the plan how to apply it. */
-interface DownloadFile {
-  readonly name: string
-  readonly text: string
-  readonly edit: FilePatch
+function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
+  return obstacles.some(({ obstacle: reason }) => reason === 'shared')
 }
 
-function createPatchFile(
-  changedFiles: readonly ChangedFile[],
-  name: string,
-  allFiles: readonly NamedFile[],
-): DownloadFile {
-  const fileNames = changedFiles.map((file) => file.name)
+function createEditWithoutPatch(instructions: readonly string[]): FilePatch {
+  return { name: null, files: [], instructions }
+}
+
+async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
+  const { upgrade, changedFiles, otherChangedReleases } = draft
+  if (changedFiles.length === 0) return
+  // If only the version in a header comment changes, that is not worth a patch, and a later patch includes it. After the last required upgrade the comment must be right, because we read the running version from it.
+  const isCommentOnly = await changesOnlyComments(draft)
+  const lastRequiredUpgrade = context.upgrades.findLast(({ isOptional }) => !isOptional)
+  if (isCommentOnly && upgrade !== lastRequiredUpgrade) return
+
+  const patchNumber = progress.patches.length + 1
+  const nameSuffix = context.upgrades.length > 1 ? formatNameSuffix(patchNumber, upgrade) : ''
+  const download = context.request.isPasted
+    ? createReplacementDownload(changedFiles, nameSuffix)
+    : createPatchDownload(changedFiles, nameSuffix, context)
+  const warning = otherChangedReleases.length > 0 ? describeChangedBystanders(otherChangedReleases) : undefined
+  progress.editByUpgradeId.set(upgrade.id, { ...download.planEdit, warning, isCommentOnly })
+  progress.patches.push({ name: download.name, text: download.text, files: changedFiles })
+  if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
+  progress.patchedFiles = draft.allFilesAfter
+}
+
+/** Checks whether an upgrade changes nothing but comments. The values are compared too, because a line that begins with # may be part of a text, such as a Corefile. */
+async function changesOnlyComments({ allFilesBefore, desiredStates, changedFiles }: UpgradeDraft): Promise<boolean> {
+  const changesOtherLines = changedFiles.some(({ before, after }) => removeCommentLines(before) !== removeCommentLines(after))
+  if (changesOtherLines) return false
+  const clusters = await listClustersInFiles(allFilesBefore)
+  const tasks = await createEditTasks(clusters, desiredStates)
+  return tasks.every(({ changes }) => changes.length === 0)
+}
+
+function removeCommentLines(text: string): string {
+  return text.replaceAll(commentLinePattern, '')
+}
+
+/** Tells apart the downloads of several upgrades, as in `-2-0.35.1`. */
+function formatNameSuffix(patchNumber: number, upgrade: Upgrade): string {
+  const numberAndLabel = `-${patchNumber} ${upgrade.targetVersionLabel}`.trim()
+  return numberAndLabel.replaceAll(' ', '-')
+}
+
+function createPatchDownload(changedFiles: readonly ChangedFile[], nameSuffix: string, { request, clusterPlans }: WriteContext): Download {
+  const namePrefix = clusterPlans.length > 1 ? 'vclusters' : request.planInput.config.release.name
+  const name = `${namePrefix}${nameSuffix}.patch`
+  const changedFileNames = changedFiles.map((file) => file.name)
+  const lockedCharts = findLockedCharts(changedFileNames, request.files)
   return {
     name,
     text: formatGitPatch(changedFiles),
-    edit: { name, files: fileNames, instructions: [], lockedCharts: findLockedCharts(fileNames, allFiles) },
+    planEdit: { name, files: changedFileNames, instructions: [], lockedCharts },
   }
 }
 
-/** Returns the whole new text of a pasted file, with `suffix` inserted before the extension of its name. */
-function createReplacementFile([file]: readonly ChangedFile[], suffix: string): DownloadFile {
-  const name = file?.name.replace(/(?=\.\w+$)/, suffix) ?? ''
+/** Offers the whole new text of a pasted file, because no patch would fit. */
+function createReplacementDownload([pastedFile]: readonly ChangedFile[], nameSuffix: string): Download {
+  const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
   const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
-  return { name, text: file?.after ?? '', edit: { name: null, files: [], instructions } }
+  return { name, text: pastedFile?.after ?? '', planEdit: createEditWithoutPatch(instructions) }
+}
+
+/** Records the newest text of each changed file, and keeps the text that it had before its first change. */
+function accumulateChanges(changeByFileName: Map<string, ChangedFile>, changedFiles: readonly ChangedFile[]): void {
+  for (const file of changedFiles) {
+    const originalText = changeByFileName.get(file.name)?.before ?? file.before
+    changeByFileName.set(file.name, { ...file, before: originalText })
+  }
 }

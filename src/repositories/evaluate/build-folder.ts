@@ -7,53 +7,49 @@ import { isKind, type Repository } from './repository.ts'
 import { traceJson, type TracedMap, createTracedMap } from './traced.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-/**
- * Returns the Kubernetes objects of a folder, built with Kustomize if it has a kustomization.yaml. If
- * Kustomize would reject the folder, this is reported, and the folder has no objects. Charts in `helmCharts`
- * are objects of the kind `helmChartPlaceholderKind`. The objects are "traced": each of their values knows
- * its file and line.
- * @param additions fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches`
- *   and `namePrefix`
- * @param tool Flux rewrites the kustomization.yaml of the folder, and so drops the fields that Kustomize does
- *   not know
- */
+// Builds a folder of a repository into Kubernetes objects, as Kustomize or Flux does.
+
+interface BuildOptions {
+  /** Fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches` and `namePrefix`. */
+  readonly addedFields?: TracedMap | undefined
+  /** Kustomize rejects unknown fields in the folder's kustomization.yaml. Flux rewrites that file first, and so drops them. */
+  readonly isBuiltByFlux?: boolean
+}
+
+/** Matches the hidden files and folders that Flux leaves out of a source by default, such as `.github/` and `.sops.yaml`. */
+const ignoredByFluxPattern =
+  /(?:^|\/)\.(?:(?:github|circleci)\/|(?:travis|gitlab-ci|drone|goreleaser)\.yml|(?:sops|flux)\.yaml)$/
+
+/** Returns the Kubernetes objects of a folder, each value with its file and line. A chart in `helmCharts` is not rendered, but becomes one placeholder object. If Kustomize would reject the folder, this is reported, and the folder has no objects. */
 export function buildFolder(
   repository: Repository,
   folder: string,
-  additions?: TracedMap,
-  tool: 'flux' | 'kustomize' = 'kustomize',
+  { addedFields, isBuiltByFlux = false }: BuildOptions = {},
 ): readonly TracedMap[] {
   const file = findKustomizationFile(repository, folder)
-  const site = { repository, folder, file: file ?? `${folder}/` }
-  const kustomization =
-    file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
+  const kustomization = file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
   if (kustomization?.kind !== 'map') return []
-  // A Flux Kustomization is often saved under this name, and is then not meant for Kustomize.
-  const isStrict =
-    tool === 'kustomize' && !isKind(kustomization, 'kustomize.toolkit.fluxcd.io', 'Kustomization')
+
+  const buildContext = { repository, folder, file: file ?? `${folder}/` }
+  // Flux's own Kustomization object is often saved as kustomization.yaml, and is then not meant for Kustomize.
+  const isFluxObject = isKind(kustomization, 'kustomize.toolkit.fluxcd.io', 'Kustomization')
   try {
-    if (isStrict) requireKnownFields(kustomization)
-    return buildKustomization(site, additions ? extendKustomization(kustomization, additions) : kustomization)
+    if (!isBuiltByFlux && !isFluxObject) requireKnownFields(kustomization)
+    const fullKustomization = addedFields ? extendKustomization(kustomization, addedFields) : kustomization
+    return buildKustomization(buildContext, fullKustomization)
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof HelmError)) throw error
-    repository.reportGap({ file: site.file, reason: t`Kustomize rejects this folder: ${error.message}.` })
+    repository.reportGap({ file: buildContext.file, reason: t`Kustomize rejects this folder: ${error.message}.` })
     return []
   }
 }
 
-/** Hidden files and folders that Flux leaves out of a source by default. */
-const ignoredByFlux =
-  /(?:^|\/)\.(?:(?:github|circleci)\/|(?:travis|gitlab-ci|drone|goreleaser)\.yml|(?:sops|flux)\.yaml)$/
-
-/**
- * Lists the files that make up a folder: its kustomization.yaml or, as Flux does without one, all YAML files
- * and the kustomizations of subfolders.
- */
+/** Lists the files that make up a folder: its kustomization.yaml or, as Flux does without one, all YAML files and the kustomizations of subfolders. */
 export function listFilesToBuild(repository: Repository, folder: string): readonly string[] {
   const file = findKustomizationFile(repository, folder)
   if (file !== null) return [file]
-  const entries = repository.listFolder(folder).filter((entry) => !ignoredByFlux.test(entry))
-  repository.chargeWorkBudget(entries.length) // Counts towards the limit on the work for a repository.
+  const entries = repository.listFolder(folder).filter((entry) => !ignoredByFluxPattern.test(entry))
+  repository.chargeWorkBudget(entries.length)
   return entries.flatMap((entry) => {
     if (entry.endsWith('/')) return listFilesToBuild(repository, entry.slice(0, -1))
     return /\.ya?ml$/.test(entry) ? [entry] : []
@@ -62,12 +58,12 @@ export function listFilesToBuild(repository: Repository, folder: string): readon
 
 /** Generates the kustomization that Flux uses for a folder without one. */
 function generateKustomization(repository: Repository, folder: string): TracedMap {
-  const prefixLength = folder === '' ? 0 : folder.length + 1
+  const folderPrefix = folder === '' ? '' : `${folder}/`
   const resources = listFilesToBuild(repository, folder).map((file) => {
     // A subfolder with its own kustomization is listed as a folder.
     const isKustomization = file === findKustomizationFile(repository, getFolderPath(file))
-    const path = isKustomization ? getFolderPath(file) : file
-    return path.slice(prefixLength)
+    const resourcePath = isKustomization ? getFolderPath(file) : file
+    return resourcePath.slice(folderPrefix.length)
   })
   const location = { file: folder, line: 1 }
   return createTracedMap(location, [['resources', traceJson(resources, location)]])

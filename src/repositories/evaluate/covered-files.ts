@@ -1,11 +1,9 @@
-import { isKustomizationFile, tryMatchPaths } from './named-paths.ts'
-import { isTemplateFile, toNormalizedPath, type Repository } from './repository.ts'
-import { listPatchFiles } from './entry-points.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
+import { listPatchFiles } from './kustomization-includes.ts'
+import { isChartYamlFilePath, isKustomizationFile, tryMatchPaths } from './named-paths.ts'
+import { isTemplateFile, toNormalizedPath, type Repository } from './repository.ts'
 
-// After a repository has been evaluated as a whole, its remaining files are read one by one. This module
-// decides which files the evaluation has already covered. Read on its own, a patch or the parameter file of
-// an ApplicationSet would look like a separate virtual cluster.
+// After a repository has been evaluated as a whole, its remaining files are read one by one. This module decides which files the evaluation has already covered. Read on its own, a patch or the parameter file of an ApplicationSet would look like a separate virtual cluster.
 
 /** The paths of the files, grouped by what the evaluation did with them. */
 interface FileUse {
@@ -17,65 +15,85 @@ interface FileUse {
   readonly unevaluatedFiles: ReadonlySet<string>
 }
 
-/** Matches the kinds that install virtual clusters, but that we only read file by file. */
+interface CoverageIndex extends FileUse {
+  readonly repository: Repository
+  /** Files that match the pattern of a git generator in an ApplicationSet. */
+  readonly filesMatchingGenerators: ReadonlySet<string>
+  readonly kustomizePatchFiles: ReadonlySet<string>
+  readonly wordsInContributingFiles: ReadonlySet<string>
+}
+
+/** Matches the objects with which vCluster Platform, Cluster API or k3s install a virtual cluster. The evaluation of a whole repository does not understand them, so their files are read on their own. */
 export const singleFileKindsPattern =
   /^kind:[ \t]*["']?(?:VirtualCluster\w*|VCluster|Release|HelmChartProxy)\b|\bhelm\.cattle\.io\//m
 
+/** Matches a top-level key that shows a file to be vCluster values or a Kubernetes object. */
+const valuesOrObjectKeyPattern = /^(?:controlPlane|sync|kind):/m
+
+/** Matches the key `kind` in YAML or JSON. */
+const kindKeyPattern = /\bkind["']?\s*:/
+
+/** Matches a word that could be a file name, such as `values-prod.yaml`. */
+const fileNameWordPattern = /[\w.-]+/g
+
+const templateExpressionPattern = /\{\{[^{}]*\}\}/g
+
+/** Matches a field such as `path: clusters/team-?/config.yaml`. */
+const filePathFieldPattern = /\bpath["']?:[ \t]*["']?(?<pathPattern>[\w*?./ -]*(?:\.ya?ml|\.json))/g
+
 /** Returns a function that checks whether the evaluation has covered a file. */
-export function createCoverageCheck(
-  repository: Repository,
-  { contributingFiles, appliedFiles, unevaluatedFiles }: FileUse,
-): (path: string) => boolean {
+export function createCoverageCheck(repository: Repository, fileUse: FileUse): (path: string) => boolean {
   const { files } = repository
-  const generatorParameterFiles = new Set(
-    [...files.values()].flatMap((text) => listParameterFiles(text, repository)),
-  )
-  const patchFiles = new Set(
-    [...files.keys()].filter(isKustomizationFile).flatMap((file) => listPatchFiles(repository, file)),
-  )
-  const wordsInUsedFiles = new Set(
-    [...contributingFiles].flatMap((path) => files.get(path)?.match(/[\w.-]+/g) ?? []),
-  )
-
-  /**
-   * Detects a values file that was read, but contributes nothing because later files replace all of its
-   * values.
-   */
-  const isOverriddenValuesFile = (path: string): boolean => {
-    const isKubernetesObject = /\bkind["']?\s*:/.test(files.get(path) ?? '')
-    if (!repository.wereDocumentsRead(path) || isKubernetesObject) return false
-    const isNamedByUsedFile = wordsInUsedFiles.has(getBaseName(path))
-    const isInUsedChart = contributingFiles.has(toNormalizedPath(getFolderPath(path), 'Chart.yaml'))
-    return isNamedByUsedFile || isInUsedChart
+  const kustomizationFiles = [...files.keys()].filter(isKustomizationFile)
+  const listWords = (filePath: string): readonly string[] => files.get(filePath)?.match(fileNameWordPattern) ?? []
+  const index: CoverageIndex = {
+    ...fileUse,
+    repository,
+    filesMatchingGenerators: new Set([...files.values()].flatMap((text) => listFilesMatchingGenerators(text, repository))),
+    kustomizePatchFiles: new Set(kustomizationFiles.flatMap((filePath) => listPatchFiles(repository, filePath))),
+    wordsInContributingFiles: new Set([...fileUse.contributingFiles].flatMap(listWords)),
   }
-
-  return (path) => {
-    const text = files.get(path) ?? ''
-    if (contributingFiles.has(path) || isTemplateFile(repository, path)) return true
-    if (/(?:^|\/)Chart\.yaml$/.test(path)) return repository.isValidYaml(path)
-    // A generator's pattern may also match values files and objects, which these keys reveal.
-    if (generatorParameterFiles.has(path) && !/^(?:controlPlane|sync|kind):/m.test(text)) return true
-    if (unevaluatedFiles.has(path) || singleFileKindsPattern.test(text)) return false
-    const wasEvaluated =
-      appliedFiles.has(path) ||
-      patchFiles.has(path) ||
-      isKustomizationFile(path) ||
-      isOverriddenValuesFile(path)
-    return wasEvaluated && repository.isValidYaml(path)
-  }
+  return (filePath) => isFileCovered(filePath, index)
 }
 
-/**
- * Lists the files that the git generators of ApplicationSets in a text match, including those that they
- * exclude. The text may be a template.
- */
-function listParameterFiles(text: string, repository: Repository): readonly string[] {
+/** A file with invalid YAML mostly counts as not covered, because the evaluation could not look into it. */
+function isFileCovered(filePath: string, index: CoverageIndex): boolean {
+  const { repository } = index
+  if (index.contributingFiles.has(filePath)) return true
+  // The templates and the Chart.yaml of a Helm chart mean nothing without the rest of the chart.
+  if (isTemplateFile(repository, filePath)) return true
+  if (isChartYamlFilePath(filePath)) return repository.isValidYaml(filePath)
+
+  const text = repository.files.get(filePath) ?? ''
+  // The pattern of a generator may match more than its parameter files.
+  const isParameterFile = index.filesMatchingGenerators.has(filePath) && !valuesOrObjectKeyPattern.test(text)
+  if (isParameterFile) return true
+  const needsSeparateReading = index.unevaluatedFiles.has(filePath) || singleFileKindsPattern.test(text)
+  if (needsSeparateReading) return false
+
+  const wasEvaluated =
+    index.appliedFiles.has(filePath) ||
+    index.kustomizePatchFiles.has(filePath) ||
+    isKustomizationFile(filePath) ||
+    isOverriddenValuesFile(filePath, index)
+  return wasEvaluated && repository.isValidYaml(filePath)
+}
+
+/** Detects a values file that the evaluation has read, but that contributes nothing because later files replace all of its values. */
+function isOverriddenValuesFile(filePath: string, { repository, contributingFiles, wordsInContributingFiles }: CoverageIndex): boolean {
+  const isKubernetesObject = kindKeyPattern.test(repository.files.get(filePath) ?? '')
+  if (!repository.wereDocumentsRead(filePath) || isKubernetesObject) return false
+  const isNamedByContributingFile = wordsInContributingFiles.has(getBaseName(filePath))
+  const isInContributingChart = contributingFiles.has(toNormalizedPath(getFolderPath(filePath), 'Chart.yaml'))
+  return isNamedByContributingFile || isInContributingChart
+}
+
+/** Lists the files that the git generators of ApplicationSets in a text match, including those that they exclude. The text may be a template, whose `{{…}}` can stand for anything. */
+function listFilesMatchingGenerators(text: string, repository: Repository): readonly string[] {
   if (!text.includes('ApplicationSet')) return []
-  // Each `{{…}}` becomes a wildcard. Then we look for fields such as `path: clusters/*/config.yaml`.
-  const patterns = text
-    .replaceAll(/\{\{[^{}]*\}\}/g, '*')
-    .matchAll(/\bpath["']?:[ \t]*["']?([\w*?./ -]*(?:\.ya?ml|\.json))/g)
-  return [...patterns].flatMap(([, pattern = '']) =>
-    tryMatchPaths(repository, toNormalizedPath(pattern), 'files'),
-  )
+  const textWithWildcards = text.replaceAll(templateExpressionPattern, '*')
+  return [...textWithWildcards.matchAll(filePathFieldPattern)].flatMap(({ groups }) => {
+    const pathPattern = toNormalizedPath(groups?.['pathPattern'] ?? '')
+    return tryMatchPaths(repository, pathPattern, 'files')
+  })
 }

@@ -1,37 +1,43 @@
 import { mapScalarsAndKeys, type FileLine, type TracedMap, type TracedString } from './traced.ts'
 
-// We cannot read encrypted values, so they are replaced by placeholders such as
-// `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text in `sealed`, so that a change of it
-// can still be noticed.
+// We cannot read encrypted values, so they are replaced by placeholders such as `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text, so that a change of it can still be noticed.
+
+/** Matches one value that SOPS has encrypted, such as `ENC[AES256_GCM,data:…]`. */
+const sopsValuePattern = /^ENC\[.+\]$/
+/** Matches the same, but also across several lines and with spaces at the end. */
+const sopsTextPattern = /^ENC\[.+\]\s*$/s
+/** Matches the key `sops`, which SOPS adds to a YAML or JSON file. */
+const sopsMetadataPattern = /^[ \t]*"?sops"?:/m
+/** Matches the start of a text from Ansible Vault, age or PGP. */
+const encryptionHeaderPattern = /^(?:\$ANSIBLE_VAULT;|-----BEGIN (?:AGE|PGP)|age-encryption\.org\/)/
 
 /** Checks whether a text is encrypted with SOPS (as a whole or value by value), Ansible Vault, age or PGP. */
-export const isEncryptedText = (text: string): boolean =>
-  /^ENC\[.+\]\s*$/s.test(text) ||
-  (text.includes('ENC[') && /^[ \t]*"?sops"?:/m.test(text)) ||
-  /^(?:\$ANSIBLE_VAULT;|-----BEGIN (?:AGE|PGP)|age-encryption\.org\/)/.test(text)
+export function isEncryptedText(text: string): boolean {
+  const isSopsFile = text.includes('ENC[') && sopsMetadataPattern.test(text)
+  return isSopsFile || sopsTextPattern.test(text) || encryptionHeaderPattern.test(text)
+}
 
-/** Creates the placeholder `${name}` for a text that is encrypted or absent. */
-export const createEncryptedPlaceholder = (name: string, sealed: string, at: FileLine): TracedString => ({
-  kind: 'scalar',
-  value: `\${${name}}`,
-  location: at,
-  encryptedText: sealed,
-})
+/**
+ * Creates the placeholder `${name}` for a text that is encrypted, or that the repository does not have.
+ * @param encryptedText empty if the repository does not have the text
+ */
+export function createEncryptedPlaceholder(name: string, encryptedText: string, location: FileLine): TracedString {
+  return { kind: 'scalar', value: `\${${name}}`, location, encryptedText }
+}
 
 /** Checks whether a text contains the placeholder for a key of a Secret or ConfigMap. */
 export const hasEncryptedPlaceholder = (text: string): boolean => /\$\{(?:Secret|ConfigMap) /.test(text)
 
 /**
  * Replaces each value that SOPS has encrypted by a placeholder.
- * @param sealed the encrypted text behind the placeholders that the values already contain
+ * @param encryptedTextOfSource if the values were parsed from a text with placeholders, the encrypted text that it carried. Each value with such a placeholder gets it again.
  */
-export const replaceEncryptedValues = (values: TracedMap, sealed?: string): TracedMap =>
-  mapScalarsAndKeys(values, (scalar) => {
+export function replaceEncryptedValues(values: TracedMap, encryptedTextOfSource?: string): TracedMap {
+  return mapScalarsAndKeys(values, (scalar) => {
     const { value, location } = scalar
     if (typeof value !== 'string') return scalar
-    if (/^ENC\[.+\]$/.test(value))
-      return createEncryptedPlaceholder(`Secret in ${location.file}`, value, location)
-    return sealed !== undefined && hasEncryptedPlaceholder(value)
-      ? { ...scalar, encryptedText: sealed }
-      : scalar
+    if (sopsValuePattern.test(value)) return createEncryptedPlaceholder(`Secret in ${location.file}`, value, location)
+    if (encryptedTextOfSource === undefined || !hasEncryptedPlaceholder(value)) return scalar
+    return { ...scalar, encryptedText: encryptedTextOfSource }
   })
+}

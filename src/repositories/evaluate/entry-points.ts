@@ -1,3 +1,4 @@
+import { getFolderPath } from '../../core/text/basics.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { isArgoObject } from './argo/index.ts'
 import { findRootCharts, renderRootChart } from './argo/root-charts.ts'
@@ -5,252 +6,186 @@ import { buildFolder } from './build-folder.ts'
 import { findAppliedFolder, isFluxKustomization, getKustomizationPath } from './flux/sources.ts'
 import { type FallbackObjectFinder, createNearestObjectFinder } from './flux/object-store.ts'
 import { isInstallerObject } from './install.ts'
-import { findKustomizationFile } from './kustomize/kustomize.ts'
-import { findReachablePaths } from './named-paths.ts'
-import {
-  isKind,
-  isTemplateFile,
-  toNormalizedPath,
-  metadataNamePath,
-  readFileObjects,
-  type Repository,
-} from './repository.ts'
-import { parseEmbeddedYaml } from './read-traced.ts'
-import {
-  getTracedValue,
-  isTracedMap,
-  getTracedItems,
-  formatFileLine,
-  getStringOrEmpty,
-  getTracedString,
-  getStringList,
-  type TracedMap,
-} from './traced.ts'
-import { getFolderPath } from '../../core/text/basics.ts'
+import { indexKustomizationIncludes, type KustomizationIncludes, listRootKustomizationFiles } from './kustomization-includes.ts'
+import { isKind, isTemplateFile, metadataNamePath, readFileObjects, type Repository } from './repository.ts'
+import { parseEmbeddedYaml, type YamlDialect } from './read-traced.ts'
+import { getTracedValue, isTracedMap, getTracedItems, formatFileLine, getStringOrEmpty, getTracedString, type TracedMap } from './traced.ts'
 
-// Finds the places in a repository at which an installation may start. The repository does not say which
-// objects are applied by hand, so this lists all candidates. `find-clusters.ts` then drops those that another
-// one installs. Objects are "traced": the `at` of each is the file and line where it is written.
+// Finds the places in a repository at which an installation may start. The repository does not say which objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops those that another one installs.
 
-/**
- * Objects that are applied together, by hand or by a program outside of the repository, unless another entry
- * point installs them.
- */
+/** Objects that are applied together, by hand or by a program outside of the repository, unless another entry point installs them. */
 export interface EntryPoint {
   /**
-   * `bootstrap` and `entry` are Flux Kustomizations that apply their own folder; the first is the one that
-   * Flux itself writes.
+   * - `flux-bootstrap`: the Flux Kustomization that Flux writes for itself.
+   * - `flux-self-applying`: any other Flux Kustomization that applies the folder which contains it.
+   * - `kustomize-folder`: a kustomization.yaml that no other one includes.
+   * - `plain-objects`: the objects in some files, in a ConfigMap, or from a chart.
    */
-  readonly kind: 'bootstrap' | 'entry' | 'files' | 'kustomization'
-  /** Its files, the folder of a chart, or the `FILE:LINE` of a Flux Kustomization. */
-  readonly paths: readonly string[]
-  readonly readObjects: (path: string) => readonly TracedMap[]
+  readonly kind: 'flux-bootstrap' | 'flux-self-applying' | 'kustomize-folder' | 'plain-objects'
+  /** Where its objects come from. Each ID is the path of a file, the folder of a chart, or the `FILE:LINE` of one object. */
+  readonly sourceIds: readonly string[]
+  readonly readObjects: (sourceId: string) => readonly TracedMap[]
   /** Finds objects that it refers to, but does not contain. */
-  readonly fallback?: FallbackObjectFinder
+  readonly findOutsideObject?: FallbackObjectFinder
 }
 
 /** Matches the kinds that install other objects, and those that releases refer to. */
 const relevantKindPattern =
   /\bkind["']?\s*:\s*["']?(?:Application(?:Set)?|HelmRelease|HelmChart|Kustomization|FluxInstance|(?:Cluster)?ResourceSet|ConfigMap|(?:Sealed|External)?Secret|\w+Repository)\b/
 
+const manifestExtensionPattern = /\.(?:ya?ml|json)$/
+
+/** Matches the names that the bootstrap Kustomization of Flux has. */
+const fluxBootstrapNamePattern = /^flux(?:-system)?$/
+
+/** With the YAML rules of Kustomize, a word such as `yes` stays a text. */
+const kustomizeDialect: YamlDialect = 'kustomize'
+
+/** The order in which files with installers are tried. */
+const fileRanks = { fluxKustomization: 0, argo: 1, other: 2 }
+
 /** Lists all possible entry points of a repository, starting with those that usually install the others. */
 export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
-  // Find the kustomizations, and the files that they include.
-  const paths = [...repository.files.keys()].filter((path) => !isTemplateFile(repository, path))
-  const kustomizations = paths.filter(
-    (path) => path === findKustomizationFile(repository, getFolderPath(path)),
-  )
-  const includesByKustomization = new Map(
-    kustomizations.map((file) => [file, listIncludedFiles(repository, file)]),
-  )
-  const includedFiles = new Set([...includesByKustomization.values()].flat())
+  const filePaths = [...repository.files.keys()].filter((file) => !isTemplateFile(repository, file))
+  const includes = indexKustomizationIncludes(repository, filePaths)
+  const objects = readRelevantObjects(repository, filePaths)
+  const objectsOutsideKustomize = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
+  const fluxSources = objects.filter(isFluxSource)
+  const fluxRoots = listSelfApplyingKustomizations(objects, repository)
 
-  // Read the objects as they are written, without building anything.
-  const readObjects = (path: string): readonly TracedMap[] => readFileObjects(repository, path, 'kustomize')
-  const writtenObjects = paths
-    .filter(
-      (path) =>
-        /\.(?:ya?ml|json)$/.test(path) &&
-        relevantKindPattern.test(repository.files.get(path) ?? '') &&
-        repository.isValidYaml(path),
-    )
-    .flatMap(readObjects)
-  // An object is "loose" if no kustomization includes its file.
-  const looseObjects = writtenObjects.filter(({ location }) => !includedFiles.has(location.file))
-  const fluxSources = writtenObjects.filter(isFluxSource)
-  const [findNearestSource, findNearestLooseObject] = [
-    createNearestObjectFinder(fluxSources),
-    createNearestObjectFinder([...fluxSources, ...looseObjects]),
-  ]
+  // Of several objects with the same name, these functions find the one in the nearest folder.
+  const findFluxSource = createNearestObjectFinder(fluxSources)
+  const findSourceOrPlainObject = createNearestObjectFinder([...fluxSources, ...objectsOutsideKustomize])
+  const withFinder = (entryPoints: readonly EntryPoint[], findOutsideObject: FallbackObjectFinder): EntryPoint[] =>
+    entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
 
-  // Create the entry points of each kind.
-  const buildObjects = (file: string): readonly TracedMap[] => buildFolder(repository, getFolderPath(file))
-  const isComponent = (file: string): boolean =>
-    getTracedString(repository.readDocuments(file)[0], ['kind'])?.value === 'Component'
-  const fluxEntryPoints = findFluxEntryPoints(writtenObjects.filter(isFluxKustomization), repository)
-  // A Flux entry point is applied on its own, so it is removed from the kustomizations that include it.
-  const entryPlaces = new Set(fluxEntryPoints.flatMap((entry) => entry.paths))
-  const isNotEntryPoint = ({ location }: TracedMap): boolean => !entryPlaces.has(formatFileLine(location))
-  const entryKeys = new Set(
-    fluxEntryPoints.flatMap((entry) => entry.paths.flatMap(entry.readObjects)).map(formatEntryKey),
-  )
-  const buildWithoutEntryPoints = (file: string): readonly TracedMap[] =>
-    buildObjects(file).filter((object) => isNotEntryPoint(object) || !entryKeys.has(formatEntryKey(object)))
-  const createFilesEntryPoint = (
-    entryPaths: readonly string[],
-    readEntryObjects: EntryPoint['readObjects'],
-  ): EntryPoint => ({
-    kind: 'files',
-    paths: entryPaths,
-    readObjects: readEntryObjects,
-    fallback: findNearestLooseObject,
-  })
   return [
-    ...fluxEntryPoints,
-    ...groupInstallerFiles(looseObjects.filter(isInstallerObject).filter(isNotEntryPoint)).map((files) =>
-      // kubectl applies these files, and reads `yes` as true, as Helm does.
-      createFilesEntryPoint(files, (path) => readFileObjects(repository, path)),
-    ),
-    ...[...findResourceSetApplications(writtenObjects)].map(([configMap, applications]) =>
-      createFilesEntryPoint([formatFileLine(configMap.location)], () => applications),
-    ),
-    ...findRootKustomizations(includesByKustomization, includedFiles)
-      .filter((file) => !isComponent(file))
-      .map((file): EntryPoint => ({
-        kind: 'kustomization',
-        paths: [file],
-        readObjects: buildWithoutEntryPoints,
-        fallback: findNearestSource,
-      })),
-    ...findRootCharts(repository).map((folder) =>
-      createFilesEntryPoint([folder], () => renderRootChart(repository, folder)),
-    ),
+    ...fluxRoots.map(createFluxEntryPoint),
+    ...withFinder(listFileEntryPoints(objectsOutsideKustomize, fluxRoots, repository), findSourceOrPlainObject),
+    ...withFinder(listClusterApiEntryPoints(objects), findSourceOrPlainObject),
+    ...withFinder(listKustomizeEntryPoints(includes, fluxRoots, repository), findFluxSource),
+    ...withFinder(listChartEntryPoints(repository), findSourceOrPlainObject),
   ]
 }
 
-/** Identifies a Flux entry point. If an overlay gives it another path, it counts as a different one. */
-const formatEntryKey = (object: TracedMap): string =>
-  `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
-
-const isFluxSource = (object: TracedMap): boolean =>
-  getTracedString(object, ['apiVersion'])?.value.startsWith('source.toolkit.fluxcd.io/') === true
-
-/** Lists the files that a kustomization includes. For a folder, that is its kustomization.yaml. */
-function listIncludedFiles(repository: Repository, file: string): readonly string[] {
-  const [kustomization] = repository.readDocuments(file)
-  return ['resources', 'bases', 'components', 'transformers', 'generators']
-    .flatMap((field) => getStringList(kustomization, [field]))
-    .map((path) => toNormalizedPath(getFolderPath(file), path))
-    .map((path) => findKustomizationFile(repository, path) ?? path)
-    .map(repository.resolveLinks)
-    .concat(listPatchFiles(repository, file))
+/** Reads the objects as they are written, without building anything, from the files that may have a relevant kind. */
+function readRelevantObjects(repository: Repository, filePaths: readonly string[]): readonly TracedMap[] {
+  const relevantFiles = filePaths.filter(
+    (file) =>
+      manifestExtensionPattern.test(file) &&
+      relevantKindPattern.test(repository.files.get(file) ?? '') &&
+      repository.isValidYaml(file),
+  )
+  return relevantFiles.flatMap((file) => readFileObjects(repository, file, kustomizeDialect))
 }
 
-/** Lists the files with the patches of a kustomization. */
-export function listPatchFiles(repository: Repository, file: string): readonly string[] {
-  const [kustomization] = repository.readDocuments(file)
-  const patches = ['patches', 'patchesJson6902'].flatMap((field) => getTracedItems(kustomization, [field]))
-  return [
-    ...getStringList(kustomization, ['patchesStrategicMerge']),
-    ...patches.flatMap((patch) => getTracedString(patch, ['path'])?.value ?? []),
-  ].map((path) => repository.resolveLinks(toNormalizedPath(getFolderPath(file), path)))
+function isFluxSource(object: TracedMap): boolean {
+  return getTracedString(object, ['apiVersion'])?.value.startsWith('source.toolkit.fluxcd.io/') === true
 }
 
-/**
- * Lists the kustomizations that no other one includes. Of each cycle, one member is listed too, so that the
- * cycle gets reported.
- */
-function findRootKustomizations(
-  includesByKustomization: ReadonlyMap<string, readonly string[]>,
-  includedFiles: ReadonlySet<string>,
-): readonly string[] {
-  const files = [...includesByKustomization.keys()]
-  const reachedFiles = new Set<string>()
-  const listUnreachedIncludes = (path: string): readonly string[] =>
-    reachedFiles.has(path) ? [] : (includesByKustomization.get(path) ?? [])
-  const roots: string[] = []
-  for (const file of [...files.filter((path) => !includedFiles.has(path)), ...files]) {
-    if (reachedFiles.has(file)) continue
-    roots.push(file)
-    for (const path of findReachablePaths([file], listUnreachedIncludes)) reachedFiles.add(path)
-  }
-  return roots
-}
-
-/**
- * Lists the Flux Kustomizations that apply the folder which contains them: first that of Flux itself, then
- * the outermost.
- */
-function findFluxEntryPoints(
-  kustomizations: readonly TracedMap[],
-  repository: Repository,
-): readonly EntryPoint[] {
+/** Lists the Flux Kustomizations that apply the folder which contains them: first that of Flux itself, then the outermost. */
+function listSelfApplyingKustomizations(objects: readonly TracedMap[], repository: Repository): readonly TracedMap[] {
   const appliesOwnFolder = (object: TracedMap): boolean => {
-    const path = findAppliedFolder(object, repository)
-    return path !== null && (path === '' || object.location.file.startsWith(`${path}/`))
+    const folder = findAppliedFolder(object, repository)
+    if (folder === null) return false
+    return folder === '' || object.location.file.startsWith(`${folder}/`)
   }
-  return kustomizations
-    .filter(appliesOwnFolder)
-    .toSorted(
-      (a, b) =>
-        Number(isBootstrap(b)) - Number(isBootstrap(a)) ||
-        getKustomizationPath(a).length - getKustomizationPath(b).length,
-    )
-    .map((object) => ({
-      kind: isBootstrap(object) ? 'bootstrap' : 'entry',
-      paths: [formatFileLine(object.location)],
-      readObjects: () => [object],
-    }))
+  const kustomizations = objects.filter(isFluxKustomization).filter(appliesOwnFolder)
+  const outermostFirst = kustomizations.toSorted((a, b) => getKustomizationPath(a).length - getKustomizationPath(b).length)
+  return [...outermostFirst.filter(isFluxBootstrap), ...outermostFirst.filter((object) => !isFluxBootstrap(object))]
 }
 
-const isBootstrap = (object: TracedMap): boolean =>
-  /^flux(?:-system)?$/.test(getStringOrEmpty(object, metadataNamePath))
+function isFluxBootstrap(kustomization: TracedMap): boolean {
+  return fluxBootstrapNamePattern.test(getStringOrEmpty(kustomization, metadataNamePath))
+}
 
-/**
- * Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster.
- * All other files are applied alone.
- */
+function createFluxEntryPoint(kustomization: TracedMap): EntryPoint {
+  return {
+    kind: isFluxBootstrap(kustomization) ? 'flux-bootstrap' : 'flux-self-applying',
+    sourceIds: [formatFileLine(kustomization.location)],
+    readObjects: () => [kustomization],
+  }
+}
+
+/** Lists the files with installers that someone would apply with kubectl. */
+function listFileEntryPoints(objects: readonly TracedMap[], fluxRoots: readonly TracedMap[], repository: Repository): readonly EntryPoint[] {
+  const fluxRootLines = new Set(fluxRoots.map(({ location }) => formatFileLine(location)))
+  const installers = objects.filter(isInstallerObject).filter(({ location }) => !fluxRootLines.has(formatFileLine(location)))
+  return groupInstallerFiles(installers).map((files) => ({
+    kind: 'plain-objects',
+    sourceIds: files,
+    // The files are read again with the default YAML rules, because kubectl reads `yes` as true.
+    readObjects: (file) => readFileObjects(repository, file),
+  }))
+}
+
+/** Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster. All other files are applied alone. */
 function groupInstallerFiles(installers: readonly TracedMap[]): readonly (readonly string[])[] {
   const fluxFiles = new Set(installers.filter(isFluxKustomization).map(({ location }) => location.file))
-  // Flux Kustomizations come first, then Argo CD objects, then all others.
   const getRank = (object: TracedMap): number => {
-    if (fluxFiles.has(object.location.file)) return 0
-    return isArgoObject(object) ? 1 : 2
+    if (fluxFiles.has(object.location.file)) return fileRanks.fluxKustomization
+    return isArgoObject(object) ? fileRanks.argo : fileRanks.other
   }
-  const files = new Set(
-    installers.toSorted((a, b) => getRank(a) - getRank(b)).map(({ location }) => location.file),
-  )
-  return [
-    ...groupItems([...files], (file) => (fluxFiles.has(file) ? `${getFolderPath(file)}/` : file)).values(),
-  ]
+  const rankedInstallers = installers.toSorted((a, b) => getRank(a) - getRank(b))
+  const files = new Set(rankedInstallers.map(({ location }) => location.file))
+  const getGroupKey = (file: string): string => (fluxFiles.has(file) ? `${getFolderPath(file)}/` : file)
+  return [...groupItems([...files], getGroupKey).values()]
 }
 
-/** Maps each ConfigMap that a ClusterResourceSet of Cluster API applies to the Argo CD objects in it. */
-function findResourceSetApplications(
-  objects: readonly TracedMap[],
-): ReadonlyMap<TracedMap, readonly TracedMap[]> {
-  const names = new Set(
-    objects
-      .filter((object) => isKind(object, 'addons.cluster.x-k8s.io', 'ClusterResourceSet'))
-      .flatMap((resourceSet) => getTracedItems(resourceSet, ['spec', 'resources']))
-      .flatMap((resource) => getTracedString(resource, ['name'])?.value ?? []),
+/** Lists the ConfigMaps with Argo CD objects that a ClusterResourceSet of Cluster API applies. */
+function listClusterApiEntryPoints(objects: readonly TracedMap[]): readonly EntryPoint[] {
+  const appliedResources = objects
+    .filter((object) => isKind(object, 'addons.cluster.x-k8s.io', 'ClusterResourceSet'))
+    .flatMap((resourceSet) => getTracedItems(resourceSet, ['spec', 'resources']))
+  const appliedNames = new Set(appliedResources.map((resource) => getTracedString(resource, ['name'])?.value))
+  const appliedConfigMaps = objects.filter(
+    (object) => isKind(object, 'v1', 'ConfigMap') && appliedNames.has(getStringOrEmpty(object, metadataNamePath)),
   )
-  return new Map(
-    objects
-      .filter(
-        (object) =>
-          isKind(object, 'v1', 'ConfigMap') && names.has(getStringOrEmpty(object, metadataNamePath)),
-      )
-      .map((configMap) => [configMap, readEmbeddedApplications(configMap)] as const)
-      .filter(([, applications]) => applications.length > 0),
-  )
+
+  const entryPoints: EntryPoint[] = []
+  for (const configMap of new Set(appliedConfigMaps)) {
+    const argoObjects = readEmbeddedArgoObjects(configMap)
+    if (argoObjects.length === 0) continue
+    entryPoints.push({ kind: 'plain-objects', sourceIds: [formatFileLine(configMap.location)], readObjects: () => argoObjects })
+  }
+  return entryPoints
 }
 
-function readEmbeddedApplications(configMap: TracedMap): readonly TracedMap[] {
+function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
   const data = getTracedValue(configMap, ['data'])
-  return (data?.kind === 'map' ? [...data.entries.values()] : []).flatMap((text) => {
-    if (text.kind !== 'scalar' || !String(text.value).includes('argoproj.io/')) return []
-    const result = parseEmbeddedYaml(text)
+  if (data?.kind !== 'map') return []
+  return [...data.entries.values()].flatMap((content) => {
+    if (content.kind !== 'scalar' || !String(content.value).includes('argoproj.io/')) return []
+    const result = parseEmbeddedYaml(content)
     return result.ok ? result.documents.filter(isTracedMap).filter(isArgoObject) : []
   })
+}
+
+/** Lists the Kustomize folders that no other one includes. A self-applying Flux Kustomization is an entry point of its own, so it is removed from their objects. */
+function listKustomizeEntryPoints(includes: KustomizationIncludes, fluxRoots: readonly TracedMap[], repository: Repository): readonly EntryPoint[] {
+  const fluxRootKeys = new Set(fluxRoots.map(formatFluxRootKey))
+  const buildWithoutFluxRoots = (file: string): readonly TracedMap[] => {
+    const objects = buildFolder(repository, getFolderPath(file))
+    return objects.filter((object) => !fluxRootKeys.has(formatFluxRootKey(object)))
+  }
+  const isComponent = (file: string): boolean => {
+    const [kustomization] = repository.readDocuments(file)
+    return getTracedString(kustomization, ['kind'])?.value === 'Component'
+  }
+  return listRootKustomizationFiles(includes)
+    .filter((file) => !isComponent(file))
+    .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutFluxRoots }))
+}
+
+/** Identifies a self-applying Flux Kustomization. If an overlay gives it another path, it counts as a different one. */
+function formatFluxRootKey(object: TracedMap): string {
+  return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
+}
+
+function listChartEntryPoints(repository: Repository): readonly EntryPoint[] {
+  return findRootCharts(repository).map((folder) => ({
+    kind: 'plain-objects',
+    sourceIds: [folder],
+    readObjects: () => renderRootChart(repository, folder),
+  }))
 }

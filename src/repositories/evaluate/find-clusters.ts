@@ -1,179 +1,143 @@
 import { isApplicationSet, isArgoObject } from './argo/index.ts'
 import { findWrapperCharts } from './argo/wrapper-charts.ts'
-import type { TracedCluster, RepositoryGap } from './traced-cluster.ts'
-import { simulateApply, type AppliedObjects, isInstallerObject } from './install.ts'
-import { type Repository, TooMuchWorkError } from './repository.ts'
-import { findEntryPoints, type EntryPoint } from './entry-points.ts'
+import { type EntryPointRun, runIndependentEntryPoints } from './entry-point-runs.ts'
+import { type ClusterInstallation, isInstallerObject } from './install.ts'
+import type { Repository } from './repository.ts'
+import type { TracedCluster } from './traced-cluster.ts'
 import { toPlainJson, type TracedMap } from './traced.ts'
 
-// Decides which virtual clusters a repository really installs. An "entry point" is a folder or file at which
-// an installation may start, such as the bootstrap folder of Flux or an Argo CD Application. We simulate
-// applying each one, which is called a "run", and drop those that another entry point installs.
-//
-// A run has the `objects` that it starts with, the installers that those create (`children`), and the `paths`
-// of all files and charts that get installed. A "wrapper chart" has vCluster as a dependency.
+// Decides which virtual clusters a repository really installs. It looks at one simulated run for each entry point: a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo CD Application.
 
-/** An entry point, with everything that applying it installs. */
-interface EntryPointRun extends AppliedObjects {
-  /**
-   * The entry point. Its kind is `bootstrap` or `entry` for a Flux Kustomization that applies its own folder,
-   * `kustomization` for a Kustomize folder, and otherwise `files`.
-   */
-  readonly start: EntryPoint
-  readonly objects: readonly TracedMap[]
-  readonly problems: readonly RepositoryGap[]
-}
-
-/**
- * Lists the virtual clusters of a repository. If the repository has an entry point that installs others, the
- * clusters that it does not reach are `spare`: commented out, excluded or applied by hand.
- */
-export function findRepositoryClusters(repository: Repository): {
+export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
+  /** If one entry point installs the others, these are the clusters that it does not reach: commented out, excluded or applied by hand. */
   readonly spare: readonly TracedCluster[]
   /** The files whose releases and Applications were followed. */
   readonly applied: ReadonlySet<string>
-  /** Whether the repository defines what is installed, as opposed to being a set of unrelated files. */
+  /** False if the repository is only a set of unrelated files. */
   readonly hasStructure: boolean
-} {
-  const runs = runTopEntryPoints(findEntryPoints(repository), repository)
-  for (const problem of runs.flatMap(({ problems }) => problems)) repository.reportGap(problem)
-  const wrapperClusters = findWrapperCharts(repository, new Set(runs.flatMap(({ paths }) => [...paths])))
-  const hasRoot = runs.some(isRoot)
-  const hasEntry = hasRoot || runs.some(installsFromFolder)
-  // An ApplicationSet is usually applied by hand, unless others are installed from the repository.
-  const areSetsInstalled = runs.some(({ children }) => children.some(isApplicationSet))
-  const isDeployed = (run: EntryPointRun): boolean => {
-    if (isRoot(run)) return true
-    if (!areSetsInstalled && run.objects.some(isApplicationSet)) return true
-    // Any other run only counts if the repository has nothing that should have installed it.
-    return run.objects.some(isArgoObject) ? !hasRoot : !hasEntry
+}
+
+/** What the repository has that would be expected to install other parts of it. */
+interface RepositoryLayout {
+  /** Whether any run passes `isGitOpsRoot`. */
+  readonly hasGitOpsRoot: boolean
+  /** Whether such a root exists, or Argo CD installs virtual clusters from a folder of the repository. */
+  readonly installsOwnFolders: boolean
+  /** Whether another object of the repository installs an ApplicationSet. */
+  readonly installsApplicationSets: boolean
+}
+
+export function findRepositoryClusters(repository: Repository): RepositoryClusters {
+  const runs = runIndependentEntryPoints(repository)
+  for (const gap of runs.flatMap(({ gaps }) => gaps)) {
+    repository.reportGap(gap)
   }
-  const clusters = [...collectClusters(runs.filter(isDeployed)), ...(hasEntry ? [] : wrapperClusters)]
-  // An unused kustomization may list an Application that is installed in another way.
-  const installedArgoKeys = new Set(clusters.filter(({ tool }) => tool === 'argo-cd').map(formatClusterKey))
-  const spare = [
-    ...collectClusters(runs.filter((run) => !isDeployed(run))),
-    ...(hasEntry ? wrapperClusters : []),
-  ].filter((cluster) => !installedArgoKeys.has(formatClusterKey(cluster)))
-  const applied = new Set(
-    runs
-      .flatMap(({ objects, children }) => [...objects.filter(isInstallerObject), ...children])
-      .map(({ location }) => location.file),
-  )
-  const hasStructure =
-    wrapperClusters.length > 0 ||
-    runs.some(
-      (run) =>
-        run.start.kind !== 'files' ||
-        run.paths.size > 0 ||
-        (run.clusters.length > 0 && run.objects.some(isArgoObject)),
-    )
-  return { clusters, spare, applied, hasStructure }
+  // These come from charts that have vCluster as a dependency, and that no run installs.
+  const installedSourceIds = new Set(runs.flatMap((run) => [...run.installedSourceIds]))
+  const wrapperChartClusters = findWrapperCharts(repository, installedSourceIds)
+
+  const { installedClusters, otherClusters } = splitInstalledClusters(runs, wrapperChartClusters)
+  return {
+    clusters: installedClusters,
+    spare: omitInstalledApplications(otherClusters, installedClusters),
+    applied: listAppliedFiles(runs),
+    hasStructure: wrapperChartClusters.length > 0 || runs.some(isMoreThanUnrelatedFiles),
+  }
+}
+
+function splitInstalledClusters(runs: readonly EntryPointRun[], wrapperChartClusters: readonly TracedCluster[]) {
+  const layout = detectLayout(runs)
+  const installedClusters = collectClusters(runs.filter((run) => isProbablyInstalled(run, layout)))
+  const otherClusters = collectClusters(runs.filter((run) => !isProbablyInstalled(run, layout)))
+  if (layout.installsOwnFolders) {
+    return { installedClusters, otherClusters: [...otherClusters, ...wrapperChartClusters] }
+  }
+  return { installedClusters: [...installedClusters, ...wrapperChartClusters], otherClusters }
+}
+
+function detectLayout(runs: readonly EntryPointRun[]): RepositoryLayout {
+  const hasGitOpsRoot = runs.some(isGitOpsRoot)
+  return {
+    hasGitOpsRoot,
+    installsOwnFolders: hasGitOpsRoot || runs.some(isArgoInstallFromFolder),
+    installsApplicationSets: runs.some(({ nestedInstallers }) => nestedInstallers.some(isApplicationSet)),
+  }
+}
+
+/** Checks whether a run is meant to install the rest of the repository: it starts at a Flux Kustomization that applies its own folder, is an app of apps, or installs its own source along with other installers. */
+function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: EntryPointRun): boolean {
+  const isFluxRoot = entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying'
+  if (isFluxRoot || nestedInstallers.some(isArgoObject)) return true
+  const installsItself = entryPoint.sourceIds.some((sourceId) => installedSourceIds.has(sourceId))
+  return installsItself && nestedInstallers.length > 0
+}
+
+/** Checks whether a run is an Argo CD object that installs virtual clusters from files of this repository. */
+function isArgoInstallFromFolder({ initialObjects, installedSourceIds, installations }: EntryPointRun): boolean {
+  return initialObjects.some(isArgoObject) && installedSourceIds.size > 0 && installations.length > 0
+}
+
+function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): boolean {
+  if (isGitOpsRoot(run)) return true
+  // An ApplicationSet is usually applied by hand, unless others are installed from the repository.
+  if (!layout.installsApplicationSets && run.initialObjects.some(isApplicationSet)) return true
+  // Any other run only counts if the repository has nothing that should have installed it.
+  if (run.initialObjects.some(isArgoObject)) return !layout.hasGitOpsRoot
+  return !layout.installsOwnFolders
+}
+
+/** Lists the virtual clusters of some runs. With Flux, each entry point stands for its own host cluster, so the same release may be listed several times. */
+function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster[] {
+  const clusters: TracedCluster[] = []
+  const firstRunByApplication = new Map<TracedMap, EntryPointRun>()
+  for (const run of runs) {
+    for (const installation of run.installations) {
+      // An Application that several runs install exists only once, so only its first run counts.
+      if (isInstalledByArgoOnly(installation, run)) {
+        const firstRun = firstRunByApplication.get(installation.directInstaller) ?? run
+        if (firstRun !== run) continue
+        firstRunByApplication.set(installation.directInstaller, run)
+      }
+      clusters.push({ ...installation.cluster, comparisonKey: formatComparisonKey(installation, run) })
+    }
+  }
+  return clusters
+}
+
+/** Checks whether an installation both starts and ends with an Argo CD object, and starts at no Flux or Kustomize entry point. */
+function isInstalledByArgoOnly({ rootInstaller, directInstaller }: ClusterInstallation, { entryPoint }: EntryPointRun): boolean {
+  return entryPoint.kind === 'plain-objects' && isArgoObject(rootInstaller) && isArgoObject(directInstaller)
+}
+
+/** Joins the file in which an installation starts, and its host cluster. The ID of the latter is empty or begins with a space. */
+function formatComparisonKey({ rootInstaller, hostClusterId }: ClusterInstallation, { entryPoint }: EntryPointRun): string {
+  const [firstSourceId = ''] = entryPoint.sourceIds
+  const startFile = entryPoint.kind === 'kustomize-folder' ? firstSourceId : rootInstaller.location.file
+  return `${startFile}${hostClusterId}`
+}
+
+/** An unused kustomization may list an Application that is installed in another way. Its cluster must not be listed twice. */
+function omitInstalledApplications(clusters: readonly TracedCluster[], installedClusters: readonly TracedCluster[]): readonly TracedCluster[] {
+  const installedArgoClusters = installedClusters.filter(({ tool }) => tool === 'argo-cd')
+  const installedKeys = new Set(installedArgoClusters.map(formatClusterKey))
+  return clusters.filter((cluster) => !installedKeys.has(formatClusterKey(cluster)))
 }
 
 /** Returns a text that is equal for two results that describe the same virtual cluster. */
-const formatClusterKey = ({
-  file,
-  name,
-  namespace,
-  hostCluster,
-  version,
-  versionRange,
-  values,
-}: TracedCluster): string =>
-  JSON.stringify([file, name, namespace?.value, hostCluster, version, versionRange, toPlainJson(values)])
-
-/**
- * Checks whether a run starts at an entry point of Flux, or at an Application that installs other installers.
- */
-const isRoot = ({ start, paths, children }: EntryPointRun): boolean =>
-  start.kind === 'bootstrap' ||
-  start.kind === 'entry' ||
-  children.some(isArgoObject) ||
-  (children.length > 0 && start.paths.some((path) => paths.has(path)))
-
-/** Checks whether a run is an Argo CD object that installs virtual clusters from files of this repository. */
-const installsFromFolder = ({ objects, paths, clusters }: EntryPointRun): boolean =>
-  objects.some(isArgoObject) && paths.size > 0 && clusters.length > 0
-
-/** Runs the entry points that no other entry point installs. */
-function runTopEntryPoints(
-  entryPoints: readonly EntryPoint[],
-  repository: Repository,
-): readonly EntryPointRun[] {
-  const runCache = new Map<EntryPoint, EntryPointRun>()
-  /**
-   * Runs the entry points in order, skips the paths that are already covered, and marks what each run
-   * installs as covered.
-   */
-  const runUncovered = (
-    orderedEntryPoints: readonly EntryPoint[],
-    coveredPaths: Set<string>,
-  ): readonly EntryPointRun[] =>
-    orderedEntryPoints.flatMap((start) => {
-      const paths = start.paths.filter((path) => !coveredPaths.has(path))
-      if (paths.length === 0) return []
-      const isWhole = paths.length === start.paths.length
-      const run = isWhole
-        ? (runCache.get(start) ?? runEntryPoint(start, repository))
-        : runEntryPoint({ ...start, paths }, repository)
-      runCache.set(run.start, run)
-      for (const path of [...paths, ...run.paths]) coveredPaths.add(path)
-      return [run]
-    })
-  const coveredPaths = new Set<string>()
-  const bootstrapRuns = runUncovered(
-    entryPoints.filter(({ kind }) => kind === 'bootstrap'),
-    coveredPaths,
-  )
-  // An entry point may be installed by a later one, which only shows once that has run. So we try them in
-  // both directions.
-  const candidates = runUncovered(entryPoints, new Set(coveredPaths)).map(({ start }) => start)
-  const topRuns = runUncovered(candidates.toReversed(), coveredPaths).toReversed()
-  // An entry point may have seemed covered by a trial run that was dropped, or that ran with other settings
-  // in the end.
-  return [...bootstrapRuns, ...topRuns, ...runUncovered(entryPoints, coveredPaths)]
+function formatClusterKey(cluster: TracedCluster): string {
+  const { file, name, namespace, hostCluster, version, versionRange, values } = cluster
+  return JSON.stringify([file, name, namespace?.value, hostCluster, version, versionRange, toPlainJson(values)])
 }
 
-function runEntryPoint(start: EntryPoint, repository: Repository): EntryPointRun {
-  try {
-    const [run, problems] = repository.captureGaps(() => {
-      const objects = start.paths.flatMap(start.readObjects)
-      const { clusters, paths, children } = simulateApply(objects, repository, start.fallback)
-      return { start, objects, clusters, paths, children }
-    })
-    return { ...run, problems }
-  } catch (error) {
-    if (!(error instanceof TooMuchWorkError)) throw error
-    const problems = start.paths.map((path) => ({
-      file: path.replace(/:\d+$/, ''), // A path may end with a line number.
-      reason: error.message,
-      isOurLimitation: true,
-    }))
-    return { start, objects: [], clusters: [], paths: new Set(), children: [], problems }
-  }
+function listAppliedFiles(runs: readonly EntryPointRun[]): ReadonlySet<string> {
+  const installers = runs.flatMap((run) => [...run.initialObjects.filter(isInstallerObject), ...run.nestedInstallers])
+  return new Set(installers.map(({ location }) => location.file))
 }
 
-/**
- * Lists the virtual clusters of some runs. An Application that several runs install exists only once. With
- * Flux, each entry point stands for its own host cluster.
- */
-function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster[] {
-  const firstRunByApplication = new Map<TracedMap, EntryPointRun>()
-  return runs.flatMap((run) =>
-    run.clusters.flatMap(({ cluster, installedBy, host, origin }) => {
-      const isShared = run.start.kind === 'files' && isArgoObject(origin) && isArgoObject(installedBy)
-      if (isShared && (firstRunByApplication.get(installedBy) ?? run) !== run) return []
-      if (isShared) firstRunByApplication.set(installedBy, run)
-      return [{ ...cluster, comparisonKey: `${findStartFile(run.start, origin)}${host}` }]
-    }),
-  )
+function isMoreThanUnrelatedFiles(run: EntryPointRun): boolean {
+  const startsAtFluxOrKustomize = run.entryPoint.kind !== 'plain-objects'
+  const installsOtherFiles = run.installedSourceIds.size > 0
+  const installsClusterWithArgo = run.installations.length > 0 && run.initialObjects.some(isArgoObject)
+  return startsAtFluxOrKustomize || installsOtherFiles || installsClusterWithArgo
 }
-
-/**
- * Returns the file in which an installation starts. `origin` is the object of the entry point that leads to
- * it.
- */
-const findStartFile = ({ kind, paths: [path = ''] }: EntryPoint, origin: TracedMap): string =>
-  kind === 'kustomization' ? path : origin.location.file

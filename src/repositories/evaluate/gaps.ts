@@ -1,200 +1,160 @@
 import { textDefinesVcluster, hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
-import type { RepositoryGap } from './traced-cluster.ts'
-import { memoize } from './memoize.ts'
-import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './named-paths.ts'
+import { findReachablePaths, hasFluxOrArgoApiGroup, isFolderPath, isKustomizationFile, listReferencedPaths } from './named-paths.ts'
+import { indexRepositoryReferences, readTextUnlessMarkdown, repoUrlFieldPattern, type RepositoryReferenceIndex } from './reference-index.ts'
 import { isTemplateFile, type Repository } from './repository.ts'
+import type { RepositoryGap } from './traced-cluster.ts'
 
-// A "gap" is a part of the repository that we could not evaluate, such as a broken file or a remote chart.
-// Most gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual
-// cluster, by following the references between files. A path that ends with a slash is a folder. A gap
-// `mayBeCorrect` if nothing is known to be broken, and it only needs something that we do not have or run.
+// A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster, by following the references between files.
 
-/**
- * Checks whether the chart, path or URL of an object is named after vCluster. The name of an Application
- * itself does not count, because it may be that of its destination.
- */
-const hasVclusterSource = (text: string): boolean =>
-  text.match(/\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi)?.some(hasVclusterInName) === true
+interface GapAssessment {
+  /** Whether the gap can hide or change a virtual cluster. */
+  readonly isRelevant: boolean
+  /** The files and folders that the gap affects directly. Whatever they refer to belongs to it as well. */
+  readonly affectedPaths: readonly string[]
+}
 
-const repoUrlFieldPattern = /\brepoURL["']?:[^\n,]{0,200}/g
+/** Matches a field that says what an object installs, such as `chart: vcluster` or `path: apps/web`. */
+const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
+
 /** Matches a resource outside of the repository, such as `https://…`, `git@…` or `…?ref=v1`. */
 const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
 
-/** Removes quotes, spaces and a final `.git` or slash, so that `repoURL` fields can be compared. */
-const normalizeRepoUrl = (field: string): string => field.replaceAll(/["'\s]|(?:\.git|\/)["'\s]*$/g, '')
+const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
 
-const isFolder = (path: string): boolean => path.endsWith('/')
+/** Stands for the URL in a gap that expects no folder in any repository. */
+const unknownUrl = '?'
 
 /**
- * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to
- * it.
+ * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to it.
  * @param contributingFiles the files from which virtual clusters take their name, version or values
  */
-export function findRelevantGaps(
-  repository: Repository,
-  contributingFiles: ReadonlySet<string>,
-): readonly RepositoryGap[] {
-  const { files, gaps } = repository
+export function findRelevantGaps(repository: Repository, contributingFiles: ReadonlySet<string>): readonly RepositoryGap[] {
+  const { gaps } = repository
   if (gaps.length === 0) return []
-  const { listReferences, listReferrers } = buildReferenceGraph(repository)
-  // A README may show how to install vCluster, but installs nothing.
-  const readText = (path: string): string => (path.endsWith('.md') ? '' : (files.get(path) ?? ''))
-  const releaseFiles = new Set([...files.keys()].filter((path) => textDefinesVcluster(readText(path))))
-  const pathsLeadingToCluster = findReachablePaths(contributingFiles, listReferrers)
-  const pathsLeadingToRelease = findReachablePaths([...releaseFiles, ...contributingFiles], listReferrers)
-  const findDocument = createDocumentFinder(repository)
-  const ownRepoUrls = findOwnRepoUrls(repository, listReferences)
-
-  /**
-   * Returns the paths from which the files of a gap can be reached, or null if the gap has nothing to do with
-   * vCluster.
-   */
-  function findGapRoots(gap: RepositoryGap): Iterable<string> | null {
-    const { file } = gap
-    if (!files.has(file)) {
-      const isRelevant = gap.isAboutVcluster || pathsLeadingToRelease.has(file) || hasVclusterInName(file)
-      return isRelevant ? [file] : null
-    }
-    const isBroken =
-      !repository.isValidYaml(file) && !(gap.isOurLimitation && isTemplateFile(repository, file))
-    if (isBroken) return findBrokenFileRoots(gap)
-    return isKustomizationFile(file) ? findKustomizationRoots(gap) : findObjectRoots(gap)
+  const index = indexRepositoryReferences(repository, contributingFiles)
+  const relevantGaps: RepositoryGap[] = []
+  for (const gap of gaps) {
+    if (isFalseAlarm(gap, index)) continue
+    const { isRelevant, affectedPaths } = assessGap(gap, index)
+    if (isRelevant || isKnownToConcernVcluster(gap, index)) relevantGaps.push(completeGap(gap, affectedPaths, index))
   }
+  return relevantGaps
+}
 
-  /** A broken file takes the kustomizations that include it down with it. */
-  function findBrokenFileRoots({ file, isAboutVcluster }: RepositoryGap): Iterable<string> | null {
-    const listIncludingBuilds = (path: string): readonly string[] =>
-      listReferrers(path).filter(
-        (referrer) => isKustomizationFile(referrer) || (isFolder(referrer) && isKustomizationFile(path)),
-      )
-    const failingPaths = [...findReachablePaths([file], listIncludingBuilds)]
-    const isNeeded =
-      failingPaths.some((path) => pathsLeadingToRelease.has(path)) ||
-      listReferrers(file).some((path) => releaseFiles.has(path))
-    return isNeeded || isAboutVcluster ? failingPaths : null
+/** The code that reported a gap may have marked it as being about vCluster. We overrule that if it also lists the gap's files, and none of them could select vCluster. */
+function isFalseAlarm({ isAboutVcluster, usedFiles }: RepositoryGap, index: RepositoryReferenceIndex): boolean {
+  if (!isAboutVcluster || !usedFiles) return false
+  return !usedFiles.some((file) => maySelectVcluster(file, index))
+}
+
+/** Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not enough. */
+function maySelectVcluster(file: string, { repository, vclusterFiles }: RepositoryReferenceIndex): boolean {
+  if (vclusterFiles.has(file)) return true
+  const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
+  return isTemplateFile(repository, file) ? hasVclusterInSourceField(text) : hasVclusterInName(text)
+}
+
+/** Checks whether the chart, path or URL of an object is named after vCluster. */
+function hasVclusterInSourceField(text: string): boolean {
+  const sourceFields = text.match(sourceFieldPattern) ?? []
+  return sourceFields.some(hasVclusterInName)
+}
+
+/** Checks whether a gap is marked as being about vCluster, or uses another file that has its chart or values. */
+function isKnownToConcernVcluster(gap: RepositoryGap, { vclusterFiles }: RepositoryReferenceIndex): boolean {
+  if (gap.isAboutVcluster) return true
+  return (gap.usedFiles ?? []).some((file) => file !== gap.file && vclusterFiles.has(file))
+}
+
+/** Judges a gap by the file that it is in, and by the references to and from that file. */
+function assessGap(gap: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
+  const { file } = gap
+  const isFolderOrAbsentFile = !index.repository.files.has(file)
+  if (isFolderOrAbsentFile) {
+    const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(file)
+    return { isRelevant, affectedPaths: [file] }
   }
+  if (isInBrokenFile(gap, index.repository)) return assessBrokenFile(file, index)
+  return isKustomizationFile(file) ? assessKustomizationGap(gap, index) : assessObjectGap(gap, index)
+}
 
-  function findKustomizationRoots({ file, line, isAboutVcluster }: RepositoryGap): Iterable<string> | null {
-    const { documentText, lineText } = findDocument(file, line ?? 1)
-    // A remote resource changes nothing about the releases beside it, so only its own address counts.
-    const isRemoteBesideCluster =
-      line !== undefined && remoteAddressPattern.test(lineText) && pathsLeadingToCluster.has(file)
-    const isRelevant = isRemoteBesideCluster
-      ? hasVclusterInName(lineText)
-      : pathsLeadingToRelease.has(file) || hasVclusterInName(documentText)
-    return isRelevant || isAboutVcluster ? [file] : null
+function isInBrokenFile({ file, isOurLimitation }: RepositoryGap, repository: Repository): boolean {
+  if (repository.isValidYaml(file)) return false
+  // A template is rarely valid YAML, so that alone does not show that it is broken.
+  const isUnsupportedTemplate = isOurLimitation && isTemplateFile(repository, file)
+  return !isUnsupportedTemplate
+}
+
+/** A broken file makes the kustomizations that include it fail too. */
+function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAssessment {
+  const listIncludingKustomizations = (path: string): readonly string[] =>
+    index.listReferrers(path).filter((referrer) => {
+      // One kustomization includes another through its folder, so that folder is a step on the way.
+      const isFolderOfKustomization = isFolderPath(referrer) && isKustomizationFile(path)
+      return isKustomizationFile(referrer) || isFolderOfKustomization
+    })
+  const failingPaths = [...findReachablePaths([file], listIncludingKustomizations)]
+  const blocksWayToVcluster = failingPaths.some((path) => index.pathsLeadingToAnyVcluster.has(path))
+  const isUsedByVclusterFile = index.listReferrers(file).some((referrer) => index.vclusterFiles.has(referrer))
+  return { isRelevant: blocksWayToVcluster || isUsedByVclusterFile, affectedPaths: failingPaths }
+}
+
+/** Judges a gap in a kustomization.yaml. */
+function assessKustomizationGap({ file, line }: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
+  const { documentText, lineText } = index.findDocument(file, line ?? 1)
+  const isRemoteResource = line !== undefined && remoteAddressPattern.test(lineText)
+  // A remote resource changes nothing about the releases beside it, so only its own address counts.
+  if (isRemoteResource && index.pathsLeadingToEvaluatedCluster.has(file)) {
+    return { isRelevant: hasVclusterInName(lineText), affectedPaths: [file] }
   }
+  const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(documentText)
+  return { isRelevant, affectedPaths: [file] }
+}
 
-  function findObjectRoots({
-    file,
-    line,
-    isAboutVcluster,
-    isOurLimitation,
-  }: RepositoryGap): Iterable<string> | null {
-    const text = findDocument(file, line ?? 1).documentText
-    // The chart around a template only belongs to the gap if the template is broken.
-    const references = listReferencedPaths(repository, file, text).filter(
-      (path) => !isOurLimitation || !path.endsWith('Chart.yaml'),
-    )
-    const isFluxOrArgoObject = /\b(?:fluxcd\.(?:controlplane\.)?io|argoproj\.io)\//.test(text)
-    // The name of this repository says nothing about what it installs, so its URL is ignored.
-    const installsLocalFolder = references.some(isFolder)
-    const textWithoutOwnUrl = text.replaceAll(repoUrlFieldPattern, (field) =>
-      installsLocalFolder || ownRepoUrls.has(normalizeRepoUrl(field)) ? '' : field,
-    )
-    const refersToVcluster = text.includes('argoproj.io/') ? hasVclusterSource : hasVclusterInName
-    const isRelevant =
-      isAboutVcluster ||
-      textDefinesVcluster(text) ||
-      refersToVcluster(textWithoutOwnUrl) ||
-      references.some((path) => pathsLeadingToRelease.has(path)) ||
-      // We only read the values in ConfigMaps and Secrets for virtual clusters, so a gap in one is relevant.
-      (!isFluxOrArgoObject &&
-        (contributingFiles.has(file) || /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/.test(text)))
-    return isRelevant ? references : null
-  }
+/** Judges a gap in a Kubernetes object, such as an Application or a HelmRelease, by that object alone. */
+function assessObjectGap(gap: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
+  const objectText = index.findDocument(gap.file, gap.line ?? 1).documentText
+  const references = listObjectReferences(gap, objectText, index.repository)
+  const isRelevant =
+    textDefinesVcluster(objectText) ||
+    isNamedAfterVcluster(objectText, references, index) ||
+    references.some((path) => index.pathsLeadingToAnyVcluster.has(path)) ||
+    mayHoldVclusterValues(gap.file, objectText, index)
+  return { isRelevant, affectedPaths: references }
+}
 
-  /**
-   * Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not
-   * enough.
-   */
-  function maySelectVcluster(path: string): boolean {
-    if (releaseFiles.has(path)) return true
-    const refersToVcluster = isTemplateFile(repository, path) ? hasVclusterSource : hasVclusterInName
-    return refersToVcluster(stripYamlComments(readText(path)))
-  }
+function listObjectReferences(gap: RepositoryGap, objectText: string, repository: Repository): readonly string[] {
+  const references = listReferencedPaths(repository, gap.file, objectText)
+  // The chart around a template only belongs to the gap if the template is broken.
+  return gap.isOurLimitation ? references.filter((path) => !path.endsWith('Chart.yaml')) : references
+}
 
-  return gaps.flatMap((gap) => {
-    if (gap.isAboutVcluster && gap.usedFiles && !gap.usedFiles.some(maySelectVcluster)) return []
-    const usesVclusterValues = gap.usedFiles?.some((path) => path !== gap.file && releaseFiles.has(path))
-    const roots = findGapRoots(usesVclusterValues ? { ...gap, isAboutVcluster: true } : gap)
-    if (roots === null) return []
-    const reachedFiles = [...findReachablePaths(roots, listReferences)].filter((path) => files.has(path))
-    // `expectedIn` is the URL of the repository that should have a folder. If that is this one, the folder is
-    // really missing.
-    const isFolderMissing = ownRepoUrls.has(normalizeRepoUrl(`repoURL:${gap.expectedRepositoryUrl ?? '?'}`))
-    return [
-      {
-        ...gap,
-        ...(isFolderMissing && { isOurLimitation: false }),
-        usedFiles: [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])],
-      },
-    ]
+/** Checks whether an object has "vcluster" in a place that hints at what it installs. */
+function isNamedAfterVcluster(objectText: string, references: readonly string[], index: RepositoryReferenceIndex): boolean {
+  const installsLocalFolder = references.some(isFolderPath)
+  // The name of this repository says nothing about what it installs, so its URL is removed.
+  const textWithoutOwnUrl = objectText.replaceAll(repoUrlFieldPattern, (field) => {
+    const isOwnUrl = installsLocalFolder || index.isOwnRepoUrlField(field)
+    return isOwnUrl ? '' : field
   })
+  // The name of an Argo CD Application itself does not count, because it may be that of its destination.
+  const isArgoObject = objectText.includes('argoproj.io/')
+  return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
 }
 
-/** Indexes which paths each file or folder refers to, and the reverse. */
-function buildReferenceGraph(repository: Repository) {
-  const referencesByPath = new Map<string, readonly string[]>()
-  const referrersByPath = new Map<string, string[]>()
-  findReachablePaths([...repository.files.keys(), ...repository.gaps.map(({ file }) => file)], (path) => {
-    const references = listReferencedPaths(repository, path)
-    referencesByPath.set(path, references)
-    for (const reference of references) {
-      const referrers = referrersByPath.get(reference) ?? []
-      referrers.push(path)
-      referrersByPath.set(reference, referrers)
-    }
-    return references
-  })
-  return {
-    listReferences: (path: string): readonly string[] => referencesByPath.get(path) ?? [],
-    listReferrers: (path: string): readonly string[] => referrersByPath.get(path) ?? [],
-  }
+/** The evaluation only looks into a ConfigMap or Secret when a virtual cluster takes values from it. So if one has a gap, a virtual cluster needs it. */
+function mayHoldVclusterValues(file: string, objectText: string, { contributingFiles }: RepositoryReferenceIndex): boolean {
+  if (hasFluxOrArgoApiGroup(objectText)) return false
+  return contributingFiles.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
-/**
- * Infers the URLs of this repository: if a file installs one of its folders and has only one `repoURL`, that
- * must be it.
- */
-function findOwnRepoUrls(
-  { files }: Repository,
-  listReferences: (path: string) => readonly string[],
-): ReadonlySet<string> {
-  return new Set(
-    [...files].flatMap(([path, text]) => {
-      if (!listReferences(path).some(isFolder)) return []
-      const urls = new Set(text.match(repoUrlFieldPattern)?.map(normalizeRepoUrl))
-      return urls.size === 1 ? [...urls] : []
-    }),
-  )
-}
+/** Adds all files that belong to a gap. If it expects a folder in this very repository, that folder is really missing, which is not our limitation. */
+function completeGap(gap: RepositoryGap, affectedPaths: readonly string[], index: RepositoryReferenceIndex): RepositoryGap {
+  const reachedPaths = findReachablePaths(affectedPaths, index.listReferences)
+  const reachedFiles = [...reachedPaths].filter((path) => index.repository.files.has(path))
+  const usedFiles = [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])]
 
-/** A line and the YAML document around it, both without comments. */
-interface DocumentLine {
-  readonly documentText: string
-  readonly lineText: string
-}
-
-/**
- * Returns a function that finds the document around a line. A file can have objects that have nothing to do
- * with each other.
- */
-function createDocumentFinder({ files }: Repository): (file: string, line: number) => DocumentLine {
-  const listLines = memoize((file) =>
-    stripYamlComments(files.get(file) ?? '')
-      .split(/\n(?=---\s)/)
-      .flatMap((documentText) => documentText.split('\n').map((lineText) => ({ documentText, lineText }))),
-  )
-  return (file, line) => listLines(file)[line - 1] ?? { documentText: files.get(file) ?? '', lineText: '' }
+  const expectedRepoUrlField = `repoURL:${gap.expectedRepositoryUrl ?? unknownUrl}`
+  const isFolderMissing = index.isOwnRepoUrlField(expectedRepoUrlField)
+  return isFolderMissing ? { ...gap, isOurLimitation: false, usedFiles } : { ...gap, usedFiles }
 }

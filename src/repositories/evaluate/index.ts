@@ -63,7 +63,7 @@ export interface EvaluatedRepository {
 }
 
 /**
- * Evaluates the files of a repository together. `entry-points.ts` finds the root objects, `install.ts`
+ * Evaluates the files of a repository together. `entry-points.ts` finds the root objects, `simulateApply`
  * follows what each of them installs, and `find-clusters.ts` decides which virtual clusters are really
  * installed.
  * @param files texts by path, from the root of the repository

@@ -7,242 +7,205 @@ import { type FallbackObjectFinder, ObjectStore } from './flux/object-store.ts'
 import { findFluxSources } from './flux/referred-sources.ts'
 import { expandResourceSet, isResourceSet } from './flux/resource-set.ts'
 import { isFluxKustomization } from './flux/sources.ts'
+import { findGeneratedApplication, formatInstallerTaskKey, type InstallerTask, listTaskAndAncestors, listTaskOwnerObjects } from './installer-tasks.ts'
 import type { AppliedObject, TracedCluster, InstalledContent } from './traced-cluster.ts'
 import { installRenderedChart, isRenderedChart } from './kustomize/chart-cluster.ts'
 import { memoize } from './memoize.ts'
-import { listOwnerLinks, addClusterOwners } from './ownership.ts'
+import { describeGitOpsOwners, addClusterOwners } from './ownership.ts'
 import { metadataNamePath, metadataNamespacePath, formatObjectTitle, type Repository } from './repository.ts'
 import { toObjectFields } from './traced-fields.ts'
-import {
-  formatFileLine,
-  setInTracedMap,
-  getStringOrEmpty,
-  getTracedString,
-  type TracedMap,
-  type TracedString,
-} from './traced.ts'
+import { formatFileLine, setInTracedMap, getStringOrEmpty, getTracedString, type TracedMap, type TracedString } from './traced.ts'
 
-// Simulates what happens after `kubectl apply`. An "installer" is an object that installs other objects: an
-// Argo CD Application or ApplicationSet, a Flux Kustomization, ResourceSet or HelmRelease, or a chart that
-// Kustomize renders. We run each installer, queue the installers that it creates, and collect the virtual
-// clusters on the way. Objects are "traced": the `at` of each is its file and line. `repository.spend` counts
-// work, and throws once a repository has caused too much.
+// Simulates what happens after `kubectl apply`. Some objects install others: an Argo CD Application or ApplicationSet, a Flux Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders. We evaluate each such installer, queue the installers that it creates, and collect the virtual clusters on the way.
 
 /** Everything that gets installed, directly or indirectly, when some objects are applied. */
-export interface AppliedObjects {
-  readonly clusters: readonly ClusterInstallation[]
-  /**
-   * The paths of the installed files and charts, and the file and line of each applied Flux Kustomization.
-   */
-  readonly paths: ReadonlySet<string>
-  /** The releases, Applications and Flux Kustomizations that other objects install. */
-  readonly children: readonly TracedMap[]
+export interface ApplyResult {
+  readonly installations: readonly ClusterInstallation[]
+  /** Each ID is the path of an installed file or chart, or the `FILE:LINE` of an applied Flux Kustomization. */
+  readonly installedSourceIds: ReadonlySet<string>
+  /** The releases, Applications and Flux Kustomizations that other installers create. */
+  readonly nestedInstallers: readonly TracedMap[]
 }
 
 /** Records where a virtual cluster is installed, and by which objects. */
 export interface ClusterInstallation {
   readonly cluster: TracedCluster
-  /** Identifies its host cluster. It is empty for the cluster to which the first objects are applied. */
-  readonly host: string
-  /** The object that installs it directly. */
-  readonly installedBy: TracedMap
+  readonly hostClusterId: string
+  readonly directInstaller: TracedMap
   /** The object passed to `simulateApply` that leads to it. */
-  readonly origin: TracedMap
+  readonly rootInstaller: TracedMap
 }
 
-/** An installer that is waiting to run, or has run. */
-interface InstallTask {
-  readonly object: TracedMap
-  /**
-   * Identifies the host cluster that has the object. It is empty for the cluster to which the first objects
-   * are applied.
-   */
-  readonly host: string
-  readonly parent: InstallTask | null
-  /** The Application through which an ApplicationSet installs. */
-  readonly application?: TracedMap
+/** Where an installer puts what it installs. */
+interface Destination {
+  readonly hostClusterId: string
+  readonly defaultNamespace: TracedString | null
 }
 
-export const isInstallerObject = (object: TracedMap): boolean =>
-  isArgoObject(object) ||
-  isFluxKustomization(object) ||
-  isResourceSet(object) ||
-  isHelmRelease(object) ||
-  isRenderedChart(object)
+/** The waiting tasks, by their key. */
+type TaskQueue = Map<string, InstallerTask>
+
+/** The ID of the cluster to which the first objects are applied. If an installer targets another cluster, its address is appended to the ID after a space. */
+const firstHostClusterId = ''
+
+/** How often the same object may occur among its own ancestors. A chart of Applications may be used on several levels, but one that installs itself under new names would never end. */
+const maxRepetitions = 3
+
+/** Evaluating an installer counts as much work as this many objects. */
+const workPerTask = 10
 
 /**
  * Applies objects to a host cluster, and follows all that they install, with whichever tool.
+ * @param findOutsideObject finds objects that these refer to, but that nothing applies
  * @throws TooMuchWorkError
  */
-export function simulateApply(
-  objects: readonly TracedMap[],
-  repository: Repository,
-  fallback?: FallbackObjectFinder,
-): AppliedObjects {
-  const installer = new Installer(repository, fallback)
-  installer.add(objects, firstHost, null)
-  installer.runAll()
-  const { clusters, paths, children, namespaces } = installer
-  const addNamespaceObject = ({ cluster, ...rest }: ClusterInstallation): ClusterInstallation => ({
-    ...rest,
-    cluster: { ...cluster, namespaceObject: namespaces.get(`${rest.host}/${cluster.namespace?.value}`) },
-  })
-  return { clusters: clusters.map(addNamespaceObject), paths, children }
+export function simulateApply(objects: readonly TracedMap[], repository: Repository, findOutsideObject?: FallbackObjectFinder): ApplyResult {
+  const simulation = new ApplySimulation(repository, findOutsideObject)
+  simulation.applyObjects(objects, firstHostClusterId, null)
+  simulation.runAllTasks()
+  return simulation.getResult()
 }
 
-/**
- * How often the same object may occur among its own ancestors. A chart of Applications may be used on several
- * levels, but one that installs itself under new names would never end.
- */
-const maxRepetitions = 3
+export function isInstallerObject(object: TracedMap): boolean {
+  return isArgoObject(object) || isFluxKustomization(object) || isResourceSet(object) || isHelmRelease(object) || isRenderedChart(object)
+}
 
-/**
- * The `host` of the cluster to which the first objects are applied. Each further cluster appends its address.
- */
-const firstHost = ''
-
-/** Running an installer counts as much work as this many objects. */
-const workPerTask = 10
-
-class Installer implements AppliedObjects {
-  readonly clusters: ClusterInstallation[] = []
-  readonly paths = new Set<string>()
-  readonly children: TracedMap[] = []
-  /** The Namespace objects, by `HOST/NAME`. */
-  readonly namespaces = new Map<string, TracedCluster['namespaceObject']>()
+class ApplySimulation {
   private readonly repository: Repository
-  private readonly getStore: (host: string) => ObjectStore
-  private readonly finishedKeys = new Set<string>()
-  /** For the key of each task, all objects that apply it. Only one of them becomes its parent. */
-  private readonly appliers = new Map<string, TracedMap[]>()
-  /** Releases come last, because any other object may provide their values. */
-  private readonly queues = {
-    applications: new Map<string, InstallTask>(),
-    kustomizations: new Map<string, InstallTask>(),
-    releases: new Map<string, InstallTask>(),
-  }
+  private readonly getObjectStore: (hostClusterId: string) => ObjectStore
 
-  constructor(repository: Repository, fallback: FallbackObjectFinder | undefined) {
+  private readonly argoQueue: TaskQueue = new Map()
+  private readonly kustomizationQueue: TaskQueue = new Map()
+  private readonly releaseQueue: TaskQueue = new Map()
+  private readonly startedTaskKeys = new Set<string>()
+
+  private readonly installations: ClusterInstallation[] = []
+  private readonly installedSourceIds = new Set<string>()
+  private readonly nestedInstallers: TracedMap[] = []
+  private readonly namespaceByHostAndName = new Map<string, TracedCluster['namespaceObject']>()
+  /** Several objects may create the same installer. Only one of them becomes the parent of its task. */
+  private readonly directOwnersByTaskKey = new Map<string, TracedMap[]>()
+
+  constructor(repository: Repository, findOutsideObject: FallbackObjectFinder | undefined) {
     this.repository = repository
-    this.getStore = memoize(() => new ObjectStore(fallback))
+    this.getObjectStore = memoize(() => new ObjectStore(findOutsideObject))
   }
 
-  /**
-   * Queues the objects that install something, and stores the others. If an object is queued twice, the later
-   * one wins.
-   */
-  add(objects: readonly TracedMap[], host: string, parent: InstallTask | null): void {
+  /** Queues the objects that install something, and stores the others. */
+  applyObjects(objects: readonly TracedMap[], hostClusterId: string, parent: InstallerTask | null): void {
     this.repository.chargeWorkBudget(objects.length)
     for (const object of objects) {
-      if (!isInstallerObject(object)) {
-        this.storeObject(object, host, parent)
-        continue
-      }
-      const task = { object, host, parent }
-      const key = formatTaskKey(task)
-      if (parent && key !== formatTaskKey(parent)) this.children.push(object)
-      if (parent) this.addApplier(key, parent)
-      if (this.finishedKeys.has(key) || this.isEndless(task)) continue
-      this.chooseQueue(object).set(key, task)
+      if (isInstallerObject(object)) this.queueTask({ object, hostClusterId, parent })
+      else this.storeObject(object, hostClusterId, parent)
     }
   }
 
   /** Runs the waiting tasks in batches, until none are left. */
-  runAll(): void {
+  runAllTasks(): void {
     for (let queue = this.findNextQueue(); queue; queue = this.findNextQueue()) {
       const waitingTasks = [...queue.values()]
-      const batch = queue === this.queues.kustomizations ? this.pickReadyTasks(waitingTasks) : waitingTasks
-      for (const task of batch) {
-        queue.delete(formatTaskKey(task))
-        this.finishedKeys.add(formatTaskKey(task))
+      const batch = queue === this.kustomizationQueue ? this.pickLeastBlockedTasks(waitingTasks) : waitingTasks
+      for (const taskKey of batch.map(formatInstallerTaskKey)) {
+        queue.delete(taskKey)
+        this.startedTaskKeys.add(taskKey)
       }
-      for (const task of batch) this.run(task)
+      for (const task of batch) {
+        this.runTask(task)
+      }
     }
   }
 
-  private findNextQueue(): Map<string, InstallTask> | undefined {
-    return Object.values(this.queues).find(({ size }) => size > 0)
+  getResult(): ApplyResult {
+    const installations = this.installations.map((installation) => {
+      const { cluster, hostClusterId } = installation
+      const namespaceObject = this.namespaceByHostAndName.get(`${hostClusterId}/${cluster.namespace?.value}`)
+      return { ...installation, cluster: { ...cluster, namespaceObject } }
+    })
+    return { installations, installedSourceIds: this.installedSourceIds, nestedInstallers: this.nestedInstallers }
   }
 
-  private chooseQueue(object: TracedMap): Map<string, InstallTask> {
-    if (isArgoObject(object)) return this.queues.applications
-    if (isFluxKustomization(object) || isResourceSet(object)) return this.queues.kustomizations
-    return this.queues.releases
+  /** If an object is queued twice, the later one wins. */
+  private queueTask(task: InstallerTask): void {
+    const { object, parent } = task
+    const taskKey = formatInstallerTaskKey(task)
+    if (parent) {
+      const installsItself = taskKey === formatInstallerTaskKey(parent)
+      if (!installsItself) this.nestedInstallers.push(object)
+      const directOwners = this.directOwnersByTaskKey.get(taskKey) ?? []
+      directOwners.push(parent.application ?? parent.object)
+      this.directOwnersByTaskKey.set(taskKey, directOwners)
+    }
+    if (this.startedTaskKeys.has(taskKey)) return
+    if (countRepetitions(task, this.repository) < maxRepetitions) this.chooseQueue(object).set(taskKey, task)
+    else reportEndlessInstaller(object, this.repository)
   }
 
   /** Keeps an object that installs nothing, such as a ConfigMap, for the installers that refer to it. */
-  private storeObject(object: TracedMap, host: string, parent: InstallTask | null): void {
-    this.getStore(host).add(object)
+  private storeObject(object: TracedMap, hostClusterId: string, parent: InstallerTask | null): void {
+    this.getObjectStore(hostClusterId).add(object)
     if (!parent || getStringOrEmpty(object, ['kind']) !== 'Namespace') return
-    const [owner] = listOwnerLinks(listOwners(parent))
-    if (owner)
-      this.namespaces.set(`${host}/${getStringOrEmpty(object, metadataNamePath)}`, {
-        fields: toObjectFields(object),
-        owner,
-      })
+    const [owner] = describeGitOpsOwners(listTaskOwnerObjects(parent))
+    if (!owner) return
+    const name = getStringOrEmpty(object, metadataNamePath)
+    this.namespaceByHostAndName.set(`${hostClusterId}/${name}`, { fields: toObjectFields(object), owner })
   }
 
-  /**
-   * Picks the Flux Kustomizations with the fewest unmet needs. They run first, because they may create
-   * variables that the others need.
-   */
-  private pickReadyTasks(tasks: readonly InstallTask[]): readonly InstallTask[] {
+  private chooseQueue(object: TracedMap): TaskQueue {
+    if (isArgoObject(object)) return this.argoQueue
+    if (isFluxKustomization(object) || isResourceSet(object)) return this.kustomizationQueue
+    return this.releaseQueue
+  }
+
+  /** Releases come last, because any other object may provide their values. */
+  private findNextQueue(): TaskQueue | undefined {
+    return [this.argoQueue, this.kustomizationQueue, this.releaseQueue].find(({ size }) => size > 0)
+  }
+
+  /** Picks the Flux Kustomizations with the fewest unmet needs. They run first, because they may create variables that the others need. */
+  private pickLeastBlockedTasks(tasks: readonly InstallerTask[]): readonly InstallerTask[] {
     this.repository.chargeWorkBudget(tasks.length)
-    const needs = tasks.map(({ object, host }) => scoreUnmetNeeds(object, this.getStore(host)))
-    const fewestNeeds = needs.reduce((a, b) => Math.min(a, b))
-    return tasks.filter((_, index) => needs[index] === fewestNeeds)
+    const scoredTasks = tasks.map((task) => ({ task, score: scoreUnmetNeeds(task.object, this.getObjectStore(task.hostClusterId)) }))
+    const lowestScore = scoredTasks.reduce((lowest, { score }) => Math.min(lowest, score), Infinity)
+    return scoredTasks.filter(({ score }) => score === lowestScore).map(({ task }) => task)
   }
 
-  private run(task: InstallTask): void {
-    const { repository, paths } = this
-    const { object, host } = task
-    repository.chargeWorkBudget(workPerTask)
-    if (isArgoObject(object)) {
+  private runTask(task: InstallerTask): void {
+    const { object, hostClusterId } = task
+    this.repository.chargeWorkBudget(workPerTask)
+    if (isArgoObject(object)) this.runArgoObject(task)
+    else if (isResourceSet(object)) this.applyObjects(expandResourceSet(object, this.repository), hostClusterId, task)
+    else if (isFluxKustomization(object)) this.runFluxKustomization(task)
+    else this.runRelease(task)
+  }
+
+  private runArgoObject(task: InstallerTask): void {
+    for (const content of syncApplications(task.object, this.repository, this.installedSourceIds)) {
+      const { application, server, namespace } = content
       // `server` is null for the cluster in which Argo CD itself runs.
-      for (const { server, namespace, application, ...content } of syncApplications(
-        object,
-        repository,
-        paths,
-      ))
-        this.addInstalledContent(
-          { ...task, application },
-          content,
-          server === null ? host : `${host} ${server}`,
-          namespace,
-        )
-      return
+      const hostClusterId = server === null ? task.hostClusterId : `${task.hostClusterId} ${server}`
+      this.addInstalledContent({ ...task, application }, content, { hostClusterId, defaultNamespace: namespace })
     }
-    if (isResourceSet(object)) {
-      this.add(expandResourceSet(object, repository), host, task)
-      return
-    }
-    // With a kubeConfig, Flux installs into another cluster.
-    const kubeConfigSecret = getTracedString(object, ['spec', 'kubeConfig', 'secretRef', 'name'])?.value
-    const targetHost =
-      kubeConfigSecret === undefined
-        ? host
-        : `${host} ${getTracedString(object, metadataNamespacePath)?.value}/${kubeConfigSecret}`
-    const site = { repository, installedPaths: paths, store: this.getStore(host) }
-    if (isFluxKustomization(object)) {
-      paths.add(formatFileLine(object.location))
-      site.store.add(object)
-      this.add(applyKustomization(object, site), targetHost, task)
-      return
-    }
+  }
+
+  private runFluxKustomization(task: InstallerTask): void {
+    const context = this.createEvaluationContext(task)
+    this.installedSourceIds.add(formatFileLine(task.object.location))
+    context.store.add(task.object)
+    const objects = applyKustomization(task.object, context)
+    this.applyObjects(objects, findFluxTargetClusterId(task), task)
+  }
+
+  /** Evaluates a HelmRelease, or a chart that Kustomize renders. */
+  private runRelease(task: InstallerTask): void {
+    const { object } = task
+    const context = this.createEvaluationContext(task)
+    const defaultNamespace = getTracedString(object, ['spec', 'targetNamespace']) ?? getTracedString(object, metadataNamespacePath)
     try {
-      const content = isHelmRelease(object)
-        ? installHelmRelease(object, site)
-        : installRenderedChart(object, site)
-      this.addInstalledContent(
-        task,
-        content,
-        targetHost,
-        getTracedString(object, ['spec', 'targetNamespace']) ??
-          getTracedString(object, metadataNamespacePath),
-      )
+      const content = isHelmRelease(object) ? installHelmRelease(object, context) : installRenderedChart(object, context)
+      this.addInstalledContent(task, content, { hostClusterId: findFluxTargetClusterId(task), defaultNamespace })
     } catch (error) {
       if (!(error instanceof NotEvaluatedError)) throw error
-      repository.reportGap({
+      this.repository.reportGap({
         ...object.location,
         reason: t`${formatObjectTitle(object)} is not fully evaluated. ${error.message}`,
         isOurLimitation: error instanceof EvaluatorLimitationError,
@@ -250,93 +213,69 @@ class Installer implements AppliedObjects {
     }
   }
 
+  private createEvaluationContext({ hostClusterId }: InstallerTask) {
+    return { repository: this.repository, installedPaths: this.installedSourceIds, store: this.getObjectStore(hostClusterId) }
+  }
+
   /** Records the virtual clusters that a task has installed, and applies its other objects. */
-  private addInstalledContent(
-    task: InstallTask,
-    { clusters, objects }: InstalledContent,
-    host: string,
-    namespace: TracedString | null,
-  ): void {
-    const ancestry = listAncestry(task)
-    for (const cluster of clusters)
-      this.clusters.push({
-        cluster: {
-          ...addClusterOwners(cluster, listOwners(task)),
-          tracedOwnerObjects: this.listApplied(task),
-        },
-        host,
-        installedBy: task.object,
-        origin: ancestry.at(-1) ?? task.object,
+  private addInstalledContent(task: InstallerTask, content: InstalledContent, { hostClusterId, defaultNamespace }: Destination): void {
+    const rootTask = listTaskAndAncestors(task).at(-1) ?? task
+    for (const cluster of content.clusters) {
+      const clusterWithOwners = addClusterOwners(cluster, listTaskOwnerObjects(task))
+      this.installations.push({
+        cluster: { ...clusterWithOwners, tracedOwnerObjects: this.listOwnersWithSources(task) },
+        hostClusterId,
+        directInstaller: task.object,
+        rootInstaller: rootTask.object,
       })
-    this.add(
-      objects.map((object) => applyDefaultNamespace(object, namespace)),
-      host,
-      task,
-    )
+    }
+    const objects = content.objects.map((object) => applyDefaultNamespace(object, defaultNamespace))
+    this.applyObjects(objects, hostClusterId, task)
   }
 
-  private addApplier(key: string, { object, application = object }: InstallTask): void {
-    const appliers = this.appliers.get(key) ?? []
-    appliers.push(application)
-    this.appliers.set(key, appliers)
-  }
-
-  /**
-   * Lists the objects that lead to a task, the nearest first, each with the Flux sources that it refers to.
-   */
-  private listApplied(task: InstallTask): readonly AppliedObject[] {
-    const { object, application = object, host, parent } = task
-    const sources = findFluxSources(object, this.getStore(host))
-    return [
-      ...(application === object ? [] : [{ object: application, sources: [] }]),
-      { object, sources, directOwners: this.appliers.get(formatTaskKey(task)) },
-      ...(parent ? this.listApplied(parent) : []),
-    ]
-  }
-
-  /** Checks whether an object keeps installing itself, and reports it if so. */
-  private isEndless({ object, parent }: InstallTask): boolean {
-    const place = formatFileLine(object.location)
-    const ancestors = parent ? listAncestry(parent) : []
-    this.repository.chargeWorkBudget(ancestors.length)
-    if (ancestors.filter(({ location }) => formatFileLine(location) === place).length < maxRepetitions)
-      return false
-    const kind = getStringOrEmpty(object, ['kind'])
-    this.repository.reportGap({
-      ...object.location,
-      reason: t`This ${kind} keeps installing itself under new names. It is not followed further.`,
-    })
-    return true
+  /** Lists the objects that lead to a task, the nearest first, each with the Flux sources that it refers to. */
+  private listOwnersWithSources(task: InstallerTask): readonly AppliedObject[] {
+    const owners: AppliedObject[] = []
+    for (const ancestor of listTaskAndAncestors(task)) {
+      const application = findGeneratedApplication(ancestor)
+      if (application) owners.push({ object: application, sources: [] })
+      owners.push({
+        object: ancestor.object,
+        sources: findFluxSources(ancestor.object, this.getObjectStore(ancestor.hostClusterId)),
+        directOwners: this.directOwnersByTaskKey.get(formatInstallerTaskKey(ancestor)),
+      })
+    }
+    return owners
   }
 }
 
-/**
- * Identifies a task. Position and name are both needed: one file can create several objects, and several
- * files can use the same name. The namespace is ignored for Argo CD, which keeps its Applications in one.
- */
-const formatTaskKey = ({ object, host }: InstallTask): string =>
-  [
-    host,
-    formatFileLine(object.location),
-    isArgoObject(object) ? '' : getTracedString(object, metadataNamespacePath)?.value,
-    formatObjectTitle(object),
-  ].join('\n')
-
-/** Lists the object of a task, followed by those of its ancestors, the nearest first. */
-function listAncestry(task: InstallTask): readonly TracedMap[] {
-  const objects = []
-  for (let current: InstallTask | null = task; current; current = current.parent) objects.push(current.object)
-  return objects
+/** Counts the ancestors of a task whose object comes from the same line as its own. */
+function countRepetitions({ object, parent }: InstallerTask, repository: Repository): number {
+  const ancestors = listTaskAndAncestors(parent)
+  repository.chargeWorkBudget(ancestors.length)
+  const fileLine = formatFileLine(object.location)
+  return ancestors.filter((ancestor) => formatFileLine(ancestor.object.location) === fileLine).length
 }
 
-/** Like `listAncestry`, but also includes the Application that each ApplicationSet generates. */
-const listOwners = ({ object, application = object, parent }: InstallTask): readonly TracedMap[] => [
-  ...new Set([application, object]),
-  ...(parent ? listOwners(parent) : []),
-]
+function reportEndlessInstaller(object: TracedMap, repository: Repository): void {
+  const kind = getStringOrEmpty(object, ['kind'])
+  repository.reportGap({
+    ...object.location,
+    reason: t`This ${kind} keeps installing itself under new names. It is not followed further.`,
+  })
+}
 
-/** Gives an object without a namespace that of its release, as Argo CD and Helm do. */
-const applyDefaultNamespace = (object: TracedMap, namespace: TracedString | null): TracedMap =>
-  namespace && !isArgoObject(object) && !getTracedString(object, metadataNamespacePath)
-    ? setInTracedMap(object, metadataNamespacePath, namespace)
-    : object
+/** With a kubeConfig, Flux installs into another cluster, which we identify by the namespace and name of that Secret. */
+function findFluxTargetClusterId({ object, hostClusterId }: InstallerTask): string {
+  const secretName = getTracedString(object, ['spec', 'kubeConfig', 'secretRef', 'name'])?.value
+  if (secretName === undefined) return hostClusterId
+  const namespace = getTracedString(object, metadataNamespacePath)?.value
+  return `${hostClusterId} ${namespace}/${secretName}`
+}
+
+/** Gives an object without a namespace that of its release, as Argo CD and Helm do. Applications are left alone, because we assume that they all are in the namespace of Argo CD. */
+function applyDefaultNamespace(object: TracedMap, namespace: TracedString | null): TracedMap {
+  if (!namespace || isArgoObject(object)) return object
+  const ownNamespace = getTracedString(object, metadataNamespacePath)
+  return ownNamespace ? object : setInTracedMap(object, metadataNamespacePath, namespace)
+}

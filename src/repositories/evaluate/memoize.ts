@@ -1,4 +1,4 @@
-/** Computes a result once for each text. `memoizePerObject` does the same for objects. */
+/** Wraps a function of one string so that it computes each result only once. The cache is never cleared. */
 export function memoize<Result>(compute: (key: string) => Result): (key: string) => Result {
   const results = new Map<string, Result>()
   return (key) => {

@@ -5,60 +5,89 @@ import { findKustomizationFile } from './kustomize/kustomize.ts'
 import { isTemplateFile, toNormalizedPath, type Repository, TooMuchWorkError } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-// Finds the references between the files of a repository by searching their text. This is a guess, but it
-// also works for files that cannot be evaluated. A path that ends with a slash is a folder.
+// Finds the references between the files of a repository by searching their text. This is a guess, but it also works for files that cannot be evaluated. A path that ends with a slash is a folder.
 
-export const isKustomizationFile = (path: string): boolean =>
-  /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/.test(path)
+/** Matches a template expression, `{{ .name }}`, or a variable, `${name}`. */
+const placeholderPattern = /\{\{[^{}]*\}\}|\$\{[^{}]*\}/g
+
+/** Matches `chartHome: ../charts`, the folder in which Kustomize looks for the charts in `helmCharts`. */
+const chartHomePattern = /\bchartHome:[ \t]*["']?(?<path>[\w./-]+)/
+
+/** Matches a dependency of a chart such as `file://../common`. */
+const localDependencyPattern = /file:\/\/(?<path>[\w./-]+)/g
+
+/** Matches a field such as `path: ./apps` or `chart: charts/tenant`. */
+const sourceFieldPattern = /\b(?:path|chart)["']?:[ \t]*["']?(?<path>[\w*./-]+)/g
+
+/** Matches the start of `$values/team.yaml`, with which Argo CD means the root of another source. */
+const sourceReferencePattern = /^\$[\w-]+\//
+
+/** Matches everything from the folder `templates` onwards. */
+const templatesFolderPattern = /(?:^|\/)templates\/.*/
+
+/** Matches a word that could be a path, with the colon after it if it is a key. */
+const wordPattern = /[\w$@*./-]+:?/g
+
+const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)$/
 
 /**
  * Lists the existing files and folders that a file refers to, or that a folder contains.
  * @param text a part of the file, if only that is of interest
  */
-export function listReferencedPaths(
-  repository: Repository,
-  path: string,
-  text = repository.files.get(path) ?? '',
-): readonly string[] {
-  if (path.endsWith('/')) return listFolderContent(repository, path.slice(0, -1))
+export function listReferencedPaths(repository: Repository, path: string, text = repository.files.get(path) ?? ''): readonly string[] {
+  if (isFolderPath(path)) return listFolderContent(repository, path.slice(0, -1))
 
   // A template expression or a variable can stand for anything, so it becomes a wildcard.
-  const plainText = stripYamlComments(text).replaceAll(/\{\{[^{}]*\}\}|\$\{[^{}]*\}/g, '*')
+  const textWithWildcards = stripYamlComments(text).replaceAll(placeholderPattern, '*')
   const folder = getFolderPath(path)
-  const keepExisting = (paths: readonly string[]): readonly string[] =>
-    [...new Set(paths)].flatMap((candidate) => resolvePath(repository, candidate))
-
   if (isKustomizationFile(path)) {
-    // Of the charts in a shared folder, only the named ones count.
-    const chartHome = /\bchartHome:[ \t]*["']?([\w./-]+)/.exec(plainText)?.[1]
-    const words = listValueWords(plainText).filter((word) => !word.includes('*') && word !== chartHome)
-    const charts = chartHome === undefined ? [] : words.map((word) => `${chartHome}/${word}`)
-    return keepExisting([...words, ...charts].map((word) => toNormalizedPath(folder, word)))
+    return expandToExistingPaths(repository, guessKustomizationReferences(textWithWildcards, folder))
   }
-  if (/(?:^|\/)Chart\.yaml$/.test(path)) {
-    const localDependencies = [...plainText.matchAll(/file:\/\/([\w./-]+)/g)].map(([, dependency = '']) =>
-      toNormalizedPath(folder, dependency),
-    )
-    return [...repository.listFolder(folder), ...keepExisting(localDependencies)]
+  if (isChartYamlFilePath(path)) {
+    const dependencyFolders = extractPaths(textWithWildcards, localDependencyPattern).map((dependency) => toNormalizedPath(folder, dependency))
+    return [...repository.listFolder(folder), ...expandToExistingPaths(repository, dependencyFolders)]
   }
-
-  const enclosingChart = isTemplateFile(repository, path)
-    ? keepExisting([toNormalizedPath(path.replace(/(?:^|\/)templates\/.*/, ''), 'Chart.yaml')])
-    : []
-  const hasFluxOrArgoObject = /\b(?:fluxcd\.(?:controlplane\.)?io|argoproj\.io)\//.test(plainText)
-  if (!hasFluxOrArgoObject) return enclosingChart
-  // The folders in fields such as `path: ./apps` and `chart: charts/tenant`.
-  const sourcePaths = [...plainText.matchAll(/\b(?:path|chart)["']?:[ \t]*["']?([\w*./-]+)/g)].map(
-    ([, sourcePath = '']) => sourcePath,
-  )
-  // A values file is relative either to the root, as in `$values/team.yaml`, or to the source.
-  const valuesFiles = listValueWords(plainText)
-    .filter((word) => /\.(?:ya?ml|json)$/.test(word))
-    .flatMap((word) => [word.replace(/^\$[\w-]+\//, ''), toNormalizedPath(sourcePaths[0] ?? '', word)])
   return [
-    ...enclosingChart,
-    ...keepExisting([...sourcePaths, ...valuesFiles].map((candidate) => toNormalizedPath(candidate))),
+    ...listEnclosingChartYaml(repository, path),
+    ...expandToExistingPaths(repository, guessFluxAndArgoReferences(textWithWildcards)),
   ]
+}
+
+/** Returns `startPaths` and every path that can be reached from them in any number of steps. */
+export function findReachablePaths(startPaths: Iterable<string>, listNextPaths: (path: string) => readonly string[]): ReadonlySet<string> {
+  const reachedPaths = new Set(startPaths)
+  // The loop also visits the paths that it adds.
+  for (const path of reachedPaths) {
+    for (const nextPath of listNextPaths(path)) reachedPaths.add(nextPath)
+  }
+  return reachedPaths
+}
+
+/** Lists the files or the folders that match a pattern, with the rules of Argo CD's git generator. Returns none if the pattern is invalid or causes too much work. That is reported when the generator itself is evaluated. */
+export function tryMatchPaths(repository: Repository, pattern: string, kind: 'files' | 'folders'): readonly string[] {
+  try {
+    return listMatchingPaths(repository, pattern, kind)
+  } catch (error) {
+    if (error instanceof HelmError || error instanceof TooMuchWorkError) return []
+    throw error
+  }
+}
+
+export function isFolderPath(path: string): boolean {
+  return path.endsWith('/')
+}
+
+export function isKustomizationFile(path: string): boolean {
+  return /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/.test(path)
+}
+
+export function isChartYamlFilePath(path: string): boolean {
+  return /(?:^|\/)Chart\.yaml$/.test(path)
+}
+
+/** Checks whether a text has an API group of Flux, the Flux Operator or Argo CD. */
+export function hasFluxOrArgoApiGroup(text: string): boolean {
+  return /\b(?:fluxcd\.(?:controlplane\.)?io|argoproj\.io)\//.test(text)
 }
 
 /** Lists the kustomization.yaml of a folder, or all of its entries if it has none or is a chart. */
@@ -68,48 +97,61 @@ function listFolderContent(repository: Repository, folder: string): readonly str
   return kustomization === null ? repository.listFolder(folder) : [kustomization]
 }
 
+/** Takes every word of a kustomization.yaml for a possible path, and for the name of a chart in `chartHome`. That folder itself is left out, because it may also have charts that only others use. */
+function guessKustomizationReferences(text: string, folder: string): readonly string[] {
+  const chartHome = chartHomePattern.exec(text)?.groups?.['path']
+  const words = listValueWords(text).filter((word) => !word.includes('*') && word !== chartHome)
+  const chartFolders = chartHome === undefined ? [] : words.map((word) => `${chartHome}/${word}`)
+  return [...words, ...chartFolders].map((relativePath) => toNormalizedPath(folder, relativePath))
+}
+
+/** For the template of a Helm chart, returns a list with the Chart.yaml of that chart. */
+function listEnclosingChartYaml(repository: Repository, file: string): readonly string[] {
+  if (!isTemplateFile(repository, file)) return []
+  const chartFolder = file.replace(templatesFolderPattern, '')
+  return expandToExistingPaths(repository, [toNormalizedPath(chartFolder, 'Chart.yaml')])
+}
+
+/** Lists the folders and values files that the Flux and Argo CD objects in a text may refer to. */
+function guessFluxAndArgoReferences(text: string): readonly string[] {
+  if (!hasFluxOrArgoApiGroup(text)) return []
+  const sourceFolders = extractPaths(text, sourceFieldPattern)
+  const fileWords = listValueWords(text).filter((word) => yamlOrJsonExtensionPattern.test(word))
+  const valuesFiles = fileWords.flatMap((word) => {
+    const pathFromRoot = word.replace(sourceReferencePattern, '')
+    const pathFromSource = toNormalizedPath(sourceFolders[0] ?? '', word)
+    return [pathFromRoot, pathFromSource]
+  })
+  return [...sourceFolders, ...valuesFiles].map((path) => toNormalizedPath(path))
+}
+
+/** Returns the group `path` of each match. */
+function extractPaths(text: string, pattern: RegExp): readonly string[] {
+  return [...text.matchAll(pattern)].map(({ groups }) => groups?.['path'] ?? '')
+}
+
 /** Lists the words of a YAML text that are not keys. */
-const listValueWords = (text: string): readonly string[] =>
-  (text.match(/[\w$@*./-]+:?/g) ?? []).filter((word) => !word.endsWith(':'))
-
-/**
- * Lists the files or folders that a path or pattern matches. The root and a bare `*` are ignored, because
- * they match in every repository.
- */
-function resolvePath(repository: Repository, path: string): readonly string[] {
-  const hasNoLiteralName = !/[^*/]/.test(path.replace(/\.\w+$/, '')) // As in `*` or `*.yaml`.
-  if (hasNoLiteralName) return []
-  if (repository.files.has(path)) return [path]
-  if (!path.includes('*')) return repository.listFolder(path).length > 0 ? [`${path}/`] : []
-  return /\.(?:ya?ml|json)$/.test(path)
-    ? tryMatchPaths(repository, path, 'files')
-    : tryMatchPaths(repository, path, 'folders').map((folder) => `${folder}/`)
+function listValueWords(text: string): readonly string[] {
+  const words = text.match(wordPattern) ?? []
+  return words.filter((word) => !word.endsWith(':'))
 }
 
-/**
- * Lists the paths that match the pattern of an ApplicationSet. Returns none if the pattern cannot be
- * evaluated, which its generator reports.
- */
-export function tryMatchPaths(
-  repository: Repository,
-  pattern: string,
-  kind: 'files' | 'folders',
-): readonly string[] {
-  try {
-    return listMatchingPaths(repository, pattern, kind)
-  } catch (error) {
-    if (error instanceof HelmError || error instanceof TooMuchWorkError) return []
-    throw error
+/** Expands wildcards, drops the paths that do not exist, and appends a slash to folders. */
+function expandToExistingPaths(repository: Repository, pathPatterns: readonly string[]): readonly string[] {
+  return [...new Set(pathPatterns)].flatMap((pathPattern) => expandPathPattern(repository, pathPattern))
+}
+
+function expandPathPattern(repository: Repository, pathPattern: string): readonly string[] {
+  // The root, `*` and `*.yaml` are ignored, because they match in every repository.
+  const patternWithoutExtension = pathPattern.replace(/\.\w+$/, '')
+  const hasOnlyWildcards = /^[*/]*$/.test(patternWithoutExtension)
+  if (hasOnlyWildcards) return []
+
+  if (repository.files.has(pathPattern)) return [pathPattern]
+  if (!pathPattern.includes('*')) {
+    const isFolder = repository.listFolder(pathPattern).length > 0
+    return isFolder ? [`${pathPattern}/`] : []
   }
-}
-
-/** Returns `starts` and every path that can be reached from them in any number of steps. */
-export function findReachablePaths(
-  starts: Iterable<string>,
-  listNextPaths: (path: string) => readonly string[],
-): ReadonlySet<string> {
-  const reachedPaths = new Set(starts)
-  // The loop also visits the paths that it adds.
-  for (const path of reachedPaths) for (const nextPath of listNextPaths(path)) reachedPaths.add(nextPath)
-  return reachedPaths
+  if (yamlOrJsonExtensionPattern.test(pathPattern)) return tryMatchPaths(repository, pathPattern, 'files')
+  return tryMatchPaths(repository, pathPattern, 'folders').map((folder) => `${folder}/`)
 }

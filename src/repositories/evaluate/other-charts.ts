@@ -8,12 +8,13 @@ import { toPlainJson, type TracedMap, type TracedString } from './traced.ts'
  * clusters.
  */
 export function reportOtherChart({ reportGap }: Repository, chart: TracedString, values: TracedMap): void {
-  const name = chart.value.replace(/^.*\//, '')
-  if (hasVclusterInName(name) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values)))
-    reportGap({
-      ...chart.location,
-      isAboutVcluster: true,
-      isOurLimitation: true,
-      reason: t`The chart ${chart.value} is not in this repository. It may install virtual clusters.`,
-    })
+  const chartName = chart.value.replace(/^.*\//, '')
+  const mayInstallVcluster = hasVclusterInName(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
+  if (!mayInstallVcluster) return
+  reportGap({
+    ...chart.location,
+    isAboutVcluster: true,
+    isOurLimitation: true,
+    reason: t`The chart ${chart.value} is not in this repository. It may install virtual clusters.`,
+  })
 }

@@ -4,48 +4,46 @@ import type { TracedCluster, GitOpsOwner } from './traced-cluster.ts'
 import { toObjectFields } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
-// Records the "owners" of a virtual cluster: the Flux and Argo CD objects that install it, directly or
-// through each other.
+// Records the owners of a virtual cluster: the Flux and Argo CD objects that install it, directly or through each other. In all lists of owners, the nearest comes first, and each is installed by the next.
 
-/**
- * Describes each Flux or Argo CD object in `lineage`, which lists objects that install each other, the
- * nearest first.
- */
-export const listOwnerLinks = (lineage: readonly TracedMap[]): readonly GitOpsOwner[] =>
-  lineage.flatMap((object, index): GitOpsOwner[] => {
-    const fields = toObjectFields(object)
-    const kind = ownerKinds.find((ownerKind) => ownerKind === fields.text('kind')?.value)
-    if (!kind) return []
-    // The name appears in commands, where the user has to replace `NAME`.
-    const name = fields.text('metadata', 'name')?.value ?? 'NAME'
-    // An ApplicationSet creates its Applications in its own namespace.
-    const parent = lineage[index + 1]
-    const namespaceSource = parent && isApplicationSet(parent) ? toObjectFields(parent) : fields
-    const defaultNamespace = kind.startsWith('Application') ? 'argocd' : 'flux-system'
-    return [
-      {
-        kind,
-        name,
-        namespace: namespaceSource.text('metadata', 'namespace')?.value ?? defaultNamespace,
-        file: object.location.file,
-        fields,
-      },
-    ]
-  })
+/** The name appears in commands, where the user has to replace this placeholder. */
+const unknownName = 'NAME'
 
-/**
- * Adds to a virtual cluster the objects that install it (`chain`). If the nearest is an Application, Argo CD
- * becomes its installer, also for a chart that Kustomize renders.
- */
-export function addClusterOwners(cluster: TracedCluster, lineage: readonly TracedMap[]): TracedCluster {
-  const chain = listOwnerLinks(lineage)
-  const [nearestOwner, ...owners] = chain.map(({ kind, name, namespace }) => ({ kind, name, namespace }))
-  if (nearestOwner?.kind !== 'Application') return { ...cluster, gitOpsOwners: chain }
-  const installer = {
-    ...cluster.installerObject,
-    name: nearestOwner.name,
-    namespace: nearestOwner.namespace,
-    ...(owners.length > 0 && { owners }),
+/** Adds the owners to a virtual cluster. If the nearest is an Application, the cluster counts as installed by Argo CD, even if Kustomize renders its chart. */
+export function addClusterOwners(cluster: TracedCluster, ownerObjects: readonly TracedMap[]): TracedCluster {
+  const gitOpsOwners = describeGitOpsOwners(ownerObjects)
+  const [nearestOwner, ...furtherOwners] = gitOpsOwners.map(({ kind, name, namespace }) => ({ kind, name, namespace }))
+  if (nearestOwner?.kind !== 'Application') return { ...cluster, gitOpsOwners }
+
+  const application = { ...cluster.installerObject, name: nearestOwner.name, namespace: nearestOwner.namespace }
+  const installerObject = furtherOwners.length > 0 ? { ...application, owners: furtherOwners } : application
+  return { ...cluster, tool: 'argo-cd', installerObject, gitOpsOwners }
+}
+
+/** Describes each Flux or Argo CD object among `ownerObjects`, and skips all others. */
+export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readonly GitOpsOwner[] {
+  const owners: GitOpsOwner[] = []
+  for (const [index, object] of ownerObjects.entries()) {
+    const parentObject = ownerObjects[index + 1]
+    const owner = describeOwner(object, parentObject)
+    if (owner) owners.push(owner)
   }
-  return { ...cluster, tool: 'argo-cd', installerObject: installer, gitOpsOwners: chain }
+  return owners
+}
+
+function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsOwner | null {
+  const fields = toObjectFields(object)
+  const kind = ownerKinds.find((ownerKind) => ownerKind === fields.text('kind')?.value)
+  if (!kind) return null
+  // An ApplicationSet creates its Applications in its own namespace.
+  const fieldsWithNamespace = parentObject && isApplicationSet(parentObject) ? toObjectFields(parentObject) : fields
+  const isArgoKind = kind === 'Application' || kind === 'ApplicationSet'
+  const defaultNamespace = isArgoKind ? 'argocd' : 'flux-system'
+  return {
+    kind,
+    name: fields.text('metadata', 'name')?.value ?? unknownName,
+    namespace: fieldsWithNamespace.text('metadata', 'namespace')?.value ?? defaultNamespace,
+    file: object.location.file,
+    fields,
+  }
 }

@@ -1,40 +1,42 @@
 // Handles the paths of a repository whose text we do not have: symbolic links, and files or folders that were
 // skipped when it was read.
 
+/** Why a file or folder was skipped. */
 interface UnreadCause {
   readonly reason: string
-  /** The file may be fine, although we did not read it. */
+  /** True if only our own limits, such as that on size, kept us from reading it. A reference to it is then no mistake in the repository. */
   readonly mayBeCorrect?: boolean
 }
 
-/** A skipped file or folder, or a symbolic link to `target`. */
-export type UnreadFile = UnreadCause | { readonly target: string }
+interface SymbolicLink {
+  readonly target: string
+}
+
+export type UnreadFile = UnreadCause | SymbolicLink
 
 /** Linux follows at most this many links in a row. */
 const maxLinks = 40
 
 /** Resolves the symbolic links in a path. */
-export function followLinks(unreadFiles: ReadonlyMap<string, UnreadFile>, path: string): string {
+export function followLinks(unreadByPath: ReadonlyMap<string, UnreadFile>, path: string): string {
   let resolvedPath = ''
-  for (const part of path.split('/')) {
-    resolvedPath = resolvedPath === '' ? part : `${resolvedPath}/${part}`
-    for (let count = 0; count < maxLinks; count++) {
-      const link = unreadFiles.get(resolvedPath)
-      if (!link || !('target' in link)) break
-      resolvedPath = link.target
+  for (const segment of path.split('/')) {
+    resolvedPath = resolvedPath === '' ? segment : `${resolvedPath}/${segment}`
+    for (let linkCount = 0; linkCount < maxLinks; linkCount++) {
+      const entry = unreadByPath.get(resolvedPath)
+      if (!entry || !('target' in entry)) break
+      resolvedPath = entry.target
     }
   }
   return resolvedPath
 }
 
 /** Returns why a path, or a folder above it, was not read. Returns null if nothing is known about it. */
-export function findUnreadCause(
-  unreadFiles: ReadonlyMap<string, UnreadFile>,
-  path: string,
-): UnreadCause | null {
-  const parts = followLinks(unreadFiles, path).split('/')
-  for (let count = parts.length; count > 0; count--) {
-    const entry = unreadFiles.get(parts.slice(0, count).join('/'))
+export function findUnreadCause(unreadByPath: ReadonlyMap<string, UnreadFile>, path: string): UnreadCause | null {
+  const segments = followLinks(unreadByPath, path).split('/')
+  for (let depth = segments.length; depth > 0; depth--) {
+    const pathOrParent = segments.slice(0, depth).join('/')
+    const entry = unreadByPath.get(pathOrParent)
     if (entry && 'reason' in entry) return entry
   }
   return null

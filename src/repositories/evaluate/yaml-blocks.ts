@@ -10,17 +10,19 @@ import { type WrittenScalar, createWrittenScalarFinder } from '../../core/text/v
 
 // Indexes the YAML in a file by line, so that we can find and edit the key that sets a value.
 
-/**
- * A piece of YAML in a file: a document, or a literal block (`|`) inside one, as in a ConfigMap or an inline
- * patch.
- */
-export interface YamlBlock {
+/** A piece of YAML in a file: a document, or a literal block (`|`) inside one, as in a ConfigMap or an inline patch. */
+export interface BlockExtent {
   /** The YAML without the indentation that it has in the file. */
   readonly text: string
+  /** That indentation, which is 0 for a document. */
   readonly indent: number
   /** Offsets in the file; the end is exclusive. */
   readonly start: number
   readonly end: number
+}
+
+/** Such a piece of YAML after it has been parsed. */
+export interface YamlBlock extends BlockExtent {
   readonly root: YamlNode
   /** Converts an offset in `text` to a line of the file, from 1. */
   readonly lineAt: (offset: number) => number
@@ -35,108 +37,122 @@ interface Entry {
   readonly line: number
 }
 
-export type BlockExtent = Pick<YamlBlock, 'text' | 'indent' | 'start' | 'end'>
-
-/**
- * Appends all keys and list items of a block to `entries`, including those in its literal blocks (`|`).
- * @param linesBefore the number of lines in the file before the block
- */
-function addEntries(extent: BlockExtent, linesBefore: number, entries: Entry[]): void {
-  const { text } = extent
-  const [root] = parseYamlRoots(text)
-  if (!root) return
-  const { lineStarts } = indexTextPositions(text)
-  const lineAt = (offset: number): number => linesBefore + findLineIndex(lineStarts, offset) + 1
-  const block = { ...extent, root, lineAt, written: createWrittenScalarFinder(text) }
-  const visit = (node: YamlNode, path: Path): void => {
-    for (const [index, { key, keyNode, start, value }] of node.children.entries()) {
-      const childPath = [...path, keyNode ? key : String(index)]
-      entries.push({ block, path: childPath, line: lineAt(start) })
-      visit(value, childPath)
-    }
-    // Descend into literal blocks, but only one level deep. `node.body` is the offset of the `|`.
-    const isNested = extent.indent > 0
-    const isLiteralBlock = node.kind === 'block-scalar' && text[node.startAfterAnchorAndTag] === '|'
-    if (isNested || !isLiteralBlock) return
-    const contentStart = text.indexOf('\n', node.startAfterAnchorAndTag) + 1
-    const indent = node.blockScalarColumn
-    const hasNoContent = indent <= 0 || contentStart === 0
-    if (hasNoContent) return
-    const innerText = text.slice(contentStart, node.end).replaceAll(new RegExp(`^ {1,${indent}}`, 'gm'), '')
-    const [start, end] = [extent.start + contentStart, extent.start + node.end]
-    addEntries({ text: innerText, indent, start, end }, lineAt(node.startAfterAnchorAndTag), entries)
-  }
-  visit(root, [])
-}
-
 interface TextFile {
   readonly text: string
 }
 
+/** Limits the report for one block, because nobody would read more. */
+const maxRepeatedKeys = 50
+
+/** Matches the start of each line that is not empty. */
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
+/** Lists all keys and list items of a file, in order, including those in its literal blocks. */
 const listEntries = memoizePerObject((file: TextFile): readonly Entry[] => {
   const entries: Entry[] = []
   let end = 0
   for (const { text, linesBefore } of splitDocuments(file.text)) {
     const start = file.text.indexOf(text, end)
     end = start + text.length
-    addEntries({ text, indent: 0, start, end }, linesBefore, entries)
+    const document = parseBlock({ text, indent: 0, start, end }, linesBefore)
+    if (document) collectEntries(document, document.root, [], entries)
   }
   return entries
 })
 
-const indexByLineAndKey = memoizePerObject((file: TextFile) =>
-  groupItems(listEntries(file), ({ line, path }) => `${line} ${path.at(-1)}`),
+const indexByLine = memoizePerObject((file: TextFile) => groupItems(listEntries(file), ({ line }) => String(line)))
+
+const indexByLineAndLastKey = memoizePerObject((file: TextFile) =>
+  groupItems(listEntries(file), ({ line, path }) => formatLineAndLastKey(line, path)),
 )
 
-/** Lists the keys and list items that begin on a line, the outermost first. */
-export const listEntriesOnLine = (file: TextFile, line: number): readonly Entry[] =>
-  indexByLine(file).get(String(line)) ?? []
-
-const indexByLine = memoizePerObject((file: TextFile) =>
-  groupItems(listEntries(file), ({ line }) => String(line)),
-)
-
-/**
- * Lists all blocks of a file that have entries, in order. A file without any is one empty block, to which
- * values can be added.
- */
+/** Lists all blocks of a file that have entries, in order. A file without any is one empty block, to which values can be added. */
 export const listYamlBlocks = memoizePerObject((file: TextFile): readonly BlockExtent[] => {
   const blocks = new Set(listEntries(file).map(({ block }) => block))
   return blocks.size > 0 ? [...blocks] : [{ text: file.text, indent: 0, start: 0, end: file.text.length }]
 })
 
-/**
- * Finds the key on `line` whose path ends with `path`. Returns its block, and the keys before that ending as
- * `at`. For example, `sync.toHost` in a HelmRelease gives `at: ['spec', 'values']`.
- */
+/** Lists the keys and list items that begin on a line, the outermost first. */
+export function listEntriesOnLine(file: TextFile, line: number): readonly Entry[] {
+  return indexByLine(file).get(String(line)) ?? []
+}
+
+/** Finds the key on `line` whose full path ends with `pathEnding`. For example, `sync.toHost` is at `spec.values.sync.toHost` in a HelmRelease, which gives the `leadingKeys` `spec` and `values`. */
 export function findBlockOfKey(
   file: TextFile,
   line: number,
-  path: Path,
-): { readonly block: YamlBlock; readonly at: Path } | null {
-  const entry = indexByLineAndKey(file)
-    .get(`${line} ${path.at(-1)}`)
-    ?.find((candidate) => isSameJson(candidate.path.slice(-path.length), path))
-  return entry ? { block: entry.block, at: entry.path.slice(0, -path.length) } : null
+  pathEnding: Path,
+): { readonly block: YamlBlock; readonly leadingKeys: Path } | null {
+  const candidates = indexByLineAndLastKey(file).get(formatLineAndLastKey(line, pathEnding)) ?? []
+  const entry = candidates.find(({ path }) => isSameJson(path.slice(-pathEnding.length), pathEnding))
+  return entry ? { block: entry.block, leadingKeys: entry.path.slice(0, -pathEnding.length) } : null
 }
 
-/** Limits the report for one block, because nobody would read more. */
-const maxRepeatedKeys = 50
-
 /** Lists the keys that appear again in their map, with the line of the repetition. */
-export const listRepeatedBlockKeys = ({ root, lineAt }: YamlBlock): readonly Pick<Entry, 'path' | 'line'>[] =>
-  findRepeatedKeys(root)
-    .slice(0, maxRepeatedKeys)
-    .map(({ path, laterKeyNode: repetition }) => ({ path, line: lineAt(repetition.start) }))
+export function listRepeatedBlockKeys(block: YamlBlock): readonly Pick<Entry, 'path' | 'line'>[] {
+  const repeatedKeys = findRepeatedKeys(block.root).slice(0, maxRepeatedKeys)
+  return repeatedKeys.map(({ path, laterKeyNode }) => ({ path, line: block.lineAt(laterKeyNode.start) }))
+}
 
 /** Replaces some blocks in the text of a file. If blocks overlap, only the outer one is replaced. */
-export function replaceBlocks(fileText: string, newTexts: ReadonlyMap<BlockExtent, string>): string {
-  let [result, copiedLength] = ['', 0]
-  for (const [{ start, end, indent }, text] of [...newTexts].toSorted(([a], [b]) => a.start - b.start)) {
-    if (start < copiedLength) continue
-    const indentedText = text.replaceAll(/^(?=.)/gm, ' '.repeat(indent))
-    result += fileText.slice(copiedLength, start) + indentedText
-    copiedLength = end
+export function replaceBlocks(fileText: string, newTextByBlock: ReadonlyMap<BlockExtent, string>): string {
+  const replacementsInOrder = [...newTextByBlock].toSorted(([a], [b]) => a.start - b.start)
+  let newFileText = ''
+  let previousBlockEnd = 0
+  for (const [block, newText] of replacementsInOrder) {
+    if (block.start < previousBlockEnd) continue
+    const indentedText = newText.replaceAll(nonEmptyLineStartPattern, ' '.repeat(block.indent))
+    newFileText += fileText.slice(previousBlockEnd, block.start) + indentedText
+    previousBlockEnd = block.end
   }
-  return result + fileText.slice(copiedLength)
+  return newFileText + fileText.slice(previousBlockEnd)
+}
+
+function formatLineAndLastKey(line: number, path: Path): string {
+  return `${line} ${path.at(-1)}`
+}
+
+/**
+ * Returns null if the text has no YAML.
+ * @param linesBefore the number of lines in the file before the block
+ */
+function parseBlock(unparsedBlock: BlockExtent, linesBefore: number): YamlBlock | null {
+  const { text } = unparsedBlock
+  const [root] = parseYamlRoots(text)
+  if (!root) return null
+  const { lineStarts } = indexTextPositions(text)
+  return {
+    ...unparsedBlock,
+    root,
+    lineAt: (offset) => linesBefore + findLineIndex(lineStarts, offset) + 1,
+    written: createWrittenScalarFinder(text),
+  }
+}
+
+/** Appends all keys and list items below a node to `entries`. It descends into the literal blocks of a document, but not into literal blocks within those. */
+function collectEntries(block: YamlBlock, node: YamlNode, path: Path, entries: Entry[]): void {
+  for (const [index, { key, keyNode, start, value }] of node.children.entries()) {
+    const childPath = [...path, keyNode ? key : String(index)]
+    entries.push({ block, path: childPath, line: block.lineAt(start) })
+    collectEntries(block, value, childPath, entries)
+  }
+  const isDocument = block.indent === 0
+  const literalBlock = isDocument ? parseLiteralBlock(block, node) : null
+  if (literalBlock) collectEntries(literalBlock, literalBlock.root, [], entries)
+}
+
+/** Parses the content of a node that is written with `|`. Returns null for any other node, and for one without content. */
+function parseLiteralBlock(document: YamlBlock, node: YamlNode): YamlBlock | null {
+  const indicatorOffset = node.startAfterAnchorAndTag
+  if (node.kind !== 'block-scalar' || document.text[indicatorOffset] !== '|') return null
+  const lineBreakOffset = document.text.indexOf('\n', indicatorOffset)
+  const indent = node.blockScalarColumn
+  const hasContent = indent > 0 && lineBreakOffset !== -1
+  if (!hasContent) return null
+
+  const contentStart = lineBreakOffset + 1
+  const indentationPattern = new RegExp(`^ {1,${indent}}`, 'gm')
+  const text = document.text.slice(contentStart, node.end).replaceAll(indentationPattern, '')
+  const linesBefore = document.lineAt(indicatorOffset)
+  return parseBlock({ text, indent, start: document.start + contentStart, end: document.start + node.end }, linesBefore)
 }

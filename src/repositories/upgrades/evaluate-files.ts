@@ -1,3 +1,4 @@
+import type { UnreadFile } from '../evaluate/unread-files.ts'
 import {
   evaluateRepository,
   type EvaluatedRepository,
@@ -50,7 +51,7 @@ const hasText = ({ encoding }: NamedFile): boolean => encoding !== null
 function describeUnreadFile(
   { symlinkTarget: linkTarget, unreadReason: reason = 'other-kind' }: NamedFile,
   toPath: (fileName: string) => string,
-) {
+): UnreadFile {
   if (linkTarget) return { target: toPath(linkTarget) }
   return { reason: describeUnreadReason(reason), mayBeCorrect: isBeyondLimits(reason) }
 }

@@ -23,92 +23,93 @@ import {
   EvaluatorLimitationError,
   tryEvaluating,
 } from './not-evaluated.ts'
-import { openTemplates } from './parameter-templates.ts'
+import { openTemplates, type ParameterTemplates } from './parameter-templates.ts'
 
-// Objects here are "traced": the `at` of each value is the file and line where it is written. `tryEvaluating`
-// reports what cannot be evaluated, and carries on.
+// Expands an Argo CD ApplicationSet into its Applications. Each generator yields sets of parameters, and each set is filled into the template. Source: argoproj/argo-cd, applicationset/controllers/template.
+
+interface GeneratedApplications {
+  readonly applications: readonly TracedMap[]
+  /** The reasons why some Applications could not be created. */
+  readonly problems: readonly NotEvaluatedError[]
+}
+
+/** The state while one ApplicationSet is expanded. */
+interface Expansion {
+  readonly applicationSet: TracedMap
+  readonly repository: Repository
+  readonly renderer: ParameterTemplates
+  readonly applicationByName: Map<string, TracedMap>
+  readonly reportProblem: (problem: NotEvaluatedError) => void
+}
 
 /** An ApplicationSet that creates more Applications is not evaluated. */
 const maxApplications = 10_000
 
-/**
- * Returns the Applications that an Argo CD ApplicationSet creates, and the problems that prevent some of
- * them. Each generator yields sets of parameters, and each set is filled into the template. Source:
- * argoproj/argo-cd, applicationset/controllers/template.
- */
-export function generateApplications(
-  applicationSet: TracedMap,
-  repository: Repository,
-): { readonly applications: readonly TracedMap[]; readonly problems: readonly NotEvaluatedError[] } {
-  const templates = openTemplates(applicationSet)
-  const baseTemplate =
-    getTracedMap(applicationSet, ['spec', 'template']) ?? createTracedMap(applicationSet.location)
-  const patch = getTracedValue(applicationSet, ['spec', 'templatePatch'])
-  const applications = new Map<string, TracedMap>()
+/** Returns the Applications that an ApplicationSet creates. A problem with one generator or one Application does not stop the others. */
+export function generateApplications(applicationSet: TracedMap, repository: Repository): GeneratedApplications {
   const problems: NotEvaluatedError[] = []
-  const report = (problem: NotEvaluatedError): void => void problems.push(problem)
-  for (const generator of getTracedMaps(applicationSet, ['spec', 'generators']))
-    tryEvaluating(report, () => {
-      const template = mergeTraced(baseTemplate, findGeneratorTemplate(generator))
-      const parameterSets = generateParameters(generator, { repository, templates })
-      // An empty list really has no items, but another generator may read a repository that we do not have.
-      if (parameterSets.length === 0 && !generator.entries.has('list'))
-        throw new EvaluatorLimitationError(
-          t`A generator finds nothing in this folder. It may read another one.`,
-          generator.location,
-        )
-      if (parameterSets.length + applications.size > maxApplications)
-        throw new EvaluatorLimitationError(
-          t`It creates more than ${maxApplications} Applications.`,
-          generator.location,
-        )
-      for (const parameters of parameterSets)
-        tryEvaluating(report, () => {
-          const filledTemplate = templates.fill(template, parameters)
-          const changes = patch && readPatch(templates.fill(patch, parameters))
-          const application = createApplication(
-            changes ? mergePatch(filledTemplate, changes) : filledTemplate,
-            applicationSet,
-          )
-          const name = getStringOrEmpty(application, metadataNamePath)
-          if (applications.has(name))
-            throw new NotEvaluatedError(
-              t`Several Applications have the name ${name}. Only the first is created.`,
-              generator.location,
-            )
-          applications.set(name, application)
-        })
-    })
-  // Even without the parameters, we know the release if the template does not use them for it.
-  const dependsOnExternalData =
-    applications.size === 0 && problems.some((problem) => problem instanceof ExternalGeneratorError)
-  return dependsOnExternalData && !patch && alwaysInstallsSameRelease(baseTemplate)
-    ? { applications: [createApplication(baseTemplate, applicationSet)], problems }
-    : { applications: [...applications.values()], problems }
+  const expansion: Expansion = {
+    applicationSet,
+    repository,
+    renderer: openTemplates(applicationSet),
+    applicationByName: new Map(),
+    reportProblem: (problem) => void problems.push(problem),
+  }
+  for (const generator of getTracedMaps(applicationSet, ['spec', 'generators'])) {
+    tryEvaluating(expansion.reportProblem, () => addGeneratorApplications(generator, expansion))
+  }
+
+  const applications = [...expansion.applicationByName.values()]
+  const needsExternalData = applications.length === 0 && problems.some((problem) => problem instanceof ExternalGeneratorError)
+  // A generator may need data that we do not have, such as the list of host clusters. If the release does not depend on that data, the unfilled template stands for all Applications.
+  if (needsExternalData && alwaysInstallsSameRelease(applicationSet)) {
+    return { applications: [createApplication(getCommonTemplate(applicationSet), applicationSet)], problems }
+  }
+  return { applications, problems }
 }
 
-/** Checks whether a value exists, and has no `{{…}}` in any of its keys and texts. */
-const isFixedText = (node: TracedValue | null): boolean =>
-  node !== null &&
-  [...walkTracedLeaves(node)].every(
-    ([path, leaf]) => !`${path} ${getTracedString(leaf, [])?.value}`.includes('{{'),
-  )
+/** Adds one Application for each set of parameters that a generator yields. */
+function addGeneratorApplications(generator: TracedMap, expansion: Expansion): void {
+  const { applicationSet, applicationByName, reportProblem } = expansion
+  const template = mergeTraced(getCommonTemplate(applicationSet), findGeneratorTemplate(generator))
+  for (const parameters of listParameterSets(generator, expansion)) {
+    tryEvaluating(reportProblem, () => {
+      const application = renderApplication(template, parameters, expansion)
+      const name = getStringOrEmpty(application, metadataNamePath)
+      if (applicationByName.has(name)) {
+        throw new NotEvaluatedError(t`Several Applications have the name ${name}. Only the first is created.`, generator.location)
+      }
+      applicationByName.set(name, application)
+    })
+  }
+}
 
-/** Checks whether a source only supplies values files to other sources, and installs nothing itself. */
-const isReferenceOnlySource = ({ entries }: TracedMap): boolean =>
-  entries.has('ref') && !entries.has('chart') && !entries.has('path')
+/** Runs a generator, and throws if it yields nothing or too much. */
+function listParameterSets(generator: TracedMap, { repository, renderer, applicationByName }: Expansion): readonly TracedMap[] {
+  const parameterSets = generateParameters(generator, { repository, renderer })
+  // A list generator has its items in the file. Any other may be empty because it reads a repository that we do not have.
+  const isListGenerator = generator.entries.has('list')
+  if (parameterSets.length === 0 && !isListGenerator) {
+    throw new EvaluatorLimitationError(t`A generator finds nothing in this folder. It may read another one.`, generator.location)
+  }
+  if (parameterSets.length + applicationByName.size > maxApplications) {
+    throw new EvaluatorLimitationError(t`It creates more than ${maxApplications} Applications.`, generator.location)
+  }
+  return parameterSets
+}
 
-/**
- * Checks whether a template installs the same release whatever its parameters are, such as one on each host
- * cluster.
- */
-const alwaysInstallsSameRelease = (template: TracedMap): boolean =>
-  isFixedText(getTracedString(template, ['spec', 'destination', 'namespace'])) &&
-  listApplicationSources(template).every((source) => {
-    const name =
-      getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
-    return isFixedText(source) && (isReferenceOnlySource(source) || isFixedText(name))
-  })
+/** Fills the parameters into the template and into `templatePatch`, and applies the latter to the former. */
+function renderApplication(template: TracedMap, parameters: TracedMap, { applicationSet, renderer }: Expansion): TracedMap {
+  const filledTemplate = renderer.fill(template, parameters)
+  const patchText = findTemplatePatch(applicationSet)
+  const patch = patchText && parseTemplatePatch(renderer.fill(patchText, parameters))
+  const patchedTemplate = patch ? mergePatch(filledTemplate, patch) : filledTemplate
+  return createApplication(patchedTemplate, applicationSet)
+}
+
+function getCommonTemplate(applicationSet: TracedMap): TracedMap {
+  return getTracedMap(applicationSet, ['spec', 'template']) ?? createTracedMap(applicationSet.location)
+}
 
 /** Returns the template with which a generator overrides parts of the common one, or an empty map. */
 function findGeneratorTemplate(generator: TracedMap): TracedMap {
@@ -119,18 +120,47 @@ function findGeneratorTemplate(generator: TracedMap): TracedMap {
   return createTracedMap(generator.location)
 }
 
-const createApplication = (filledTemplate: TracedMap, { location }: TracedMap): TracedMap => ({
-  ...mergeTraced(
-    traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, location),
-    filledTemplate,
-  ),
-  location,
-})
+function findTemplatePatch(applicationSet: TracedMap): TracedValue | undefined {
+  return getTracedValue(applicationSet, ['spec', 'templatePatch'])
+}
 
-function readPatch(patch: TracedValue): TracedMap | null {
-  if (patch.kind !== 'scalar' || String(patch.value ?? '').trim() === '') return null
-  const result = parseEmbeddedValues(patch)
-  if (!result.ok)
-    throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.location)
+/** Returns null if the patch is empty or not a text. */
+function parseTemplatePatch(patchText: TracedValue): TracedMap | null {
+  if (patchText.kind !== 'scalar' || String(patchText.value ?? '').trim() === '') return null
+  const result = parseEmbeddedValues(patchText)
+  if (!result.ok) throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.location)
   return result.values
+}
+
+/** Adds the API version and kind to a template. The Application gets the file and line of its ApplicationSet. */
+function createApplication(template: TracedMap, { location }: TracedMap): TracedMap {
+  const typeFields = traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, location)
+  return { ...mergeTraced(typeFields, template), location }
+}
+
+/** Checks whether an ApplicationSet installs the same release whatever its parameters are, such as one on each host cluster. */
+function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
+  if (findTemplatePatch(applicationSet)) return false
+  const template = getCommonTemplate(applicationSet)
+  const namespace = getTracedString(template, ['spec', 'destination', 'namespace'])
+  if (!isConstant(namespace)) return false
+  return listApplicationSources(template).every((source) => {
+    const releaseName = getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
+    return isConstant(source) && (isReferenceOnlySource(source) || isConstant(releaseName))
+  })
+}
+
+/** Checks whether a value exists, and has no `{{…}}` in any of its keys and texts. */
+function isConstant(value: TracedValue | null): boolean {
+  if (value === null) return false
+  for (const [keys, leaf] of walkTracedLeaves(value)) {
+    const leafText = getTracedString(leaf, [])?.value ?? ''
+    if ([...keys, leafText].some((text) => text.includes('{{'))) return false
+  }
+  return true
+}
+
+/** Checks whether a source only supplies values files to other sources, and installs nothing itself. */
+function isReferenceOnlySource({ entries }: TracedMap): boolean {
+  return entries.has('ref') && !entries.has('chart') && !entries.has('path')
 }

@@ -10,17 +10,14 @@ import {
 } from '../traced-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
 import {
-  listFilesRecursively,
   type EvaluationContext,
   toNormalizedPath,
   metadataNamePath,
   metadataNamespacePath,
-  readFileObjects,
   type Repository,
 } from '../repository.ts'
 import {
   pickTracedEntries,
-  isTracedTrue,
   walkTracedLeaves,
   getTracedMap,
   getTracedMaps,
@@ -35,43 +32,59 @@ import { findKustomizationFile } from '../kustomize/kustomize.ts'
 import { type ChartSource, mergeHelmValues } from './helm-values.ts'
 import { NotEvaluatedError, EvaluatorLimitationError, tryEvaluating } from './not-evaluated.ts'
 import { installRepositoryChart } from './install-chart.ts'
-import { compilePathPattern } from './path-pattern.ts'
 import { isChartFolder } from './repository-chart.ts'
 import { listSourceOverrideFiles, applySourceOverrides } from './source-overrides.ts'
+import { readArgoDirectorySource } from './directory-source.ts'
 
-// Evaluates an Argo CD Application. Each of its sources is a Helm chart, a Kustomize folder, a plain
-// directory or a plugin. Objects are "traced": the `at` of each value is its file and line.
-// `repository.spend` counts work, and throws once a repository has caused too much.
+// Works out what an Argo CD Application installs. Each of its sources is a Helm chart, a Kustomize folder, a
+// plain directory or a plugin. The files and folders that it uses are added to `installedPaths`, so that they
+// do not count as separate installations.
 
+interface SourceContext extends EvaluationContext {
+  readonly application: TracedMap
+  readonly source: TracedMap
+  /** The sources of the Application that have a `ref`, by that name. */
+  readonly sourceByRef: ReadonlyMap<string, TracedMap>
+}
+
+/** A chart has a `folder` if it is in this repository, and a `version` if it comes from a registry. */
+interface ChartOrigin {
+  readonly folder: string | null
+  readonly version: TracedString | null
+}
+
+type SourceType = 'helm' | 'kustomize' | 'directory' | 'plugin'
+
+/** Evaluating a source counts as much work as this many objects. */
 const workPerSource = 10
 
-/** The `folder` of a chart that comes from a registry, and not from this repository. */
-const noLocalFolder = null
+/** With this scheme, idpBuilder serves a folder next to the file as a repository. */
+const idpBuilderScheme = 'cnoe://'
+
+/** Settings of an Application that Argo CD adds to the kustomization. */
+const addedKustomizeFields = ['components', 'namePrefix', 'nameSuffix', 'namespace', 'patches'] as const
 
 /**
- * Returns the virtual clusters and objects that all sources of an Application install. `report` receives the
- * sources that cannot be evaluated.
+ * Returns the virtual clusters and objects that all sources of an Application install. A source that cannot
+ * be evaluated goes to `reportProblem`, and does not stop the others.
  */
 export function installApplication(
   application: TracedMap,
-  site: EvaluationContext,
-  report: (problem: NotEvaluatedError) => void,
+  context: EvaluationContext,
+  reportProblem: (problem: NotEvaluatedError) => void,
 ): InstalledContent {
   const sources = listApplicationSources(application)
-  site.repository.chargeWorkBudget(workPerSource * sources.length)
-  const references = new Map(
-    sources.flatMap((source) => {
-      const name = getTracedString(source, ['ref'])?.value
-      return name === undefined ? [] : [[name, source] as const]
-    }),
-  )
-  const parts = sources.flatMap(
-    (source) =>
-      tryEvaluating(report, () => installSource({ ...site, application, source, references })) ?? [],
-  )
+  context.repository.chargeWorkBudget(workPerSource * sources.length)
+  const sourceByRef = indexSourcesByRef(sources)
+  const contents = sources.map((source) => {
+    const content = tryEvaluating(reportProblem, () =>
+      evaluateSource({ ...context, application, source, sourceByRef }),
+    )
+    return content ?? nothingInstalled
+  })
   return {
-    clusters: parts.flatMap(({ clusters }) => clusters),
-    objects: parts.flatMap(({ objects }) => objects),
+    clusters: contents.flatMap(({ clusters }) => clusters),
+    objects: contents.flatMap(({ objects }) => objects),
   }
 }
 
@@ -84,62 +97,88 @@ export function listApplicationSources(application: TracedMap): readonly TracedM
   return singleSource ? [singleSource] : []
 }
 
-interface SourceContext extends EvaluationContext {
-  readonly application: TracedMap
-  readonly source: TracedMap
-  /** The sources of the Application that have a `ref`, by that name. */
-  readonly references: ReadonlyMap<string, TracedMap>
+function indexSourcesByRef(sources: readonly TracedMap[]): ReadonlyMap<string, TracedMap> {
+  const sourceByRef = new Map<string, TracedMap>()
+  for (const source of sources) {
+    const ref = getTracedString(source, ['ref'])
+    if (ref) sourceByRef.set(ref.value, source)
+  }
+  return sourceByRef
 }
 
-function installSource(context: SourceContext): InstalledContent {
-  const { source, repository, installedPaths } = context
+function evaluateSource(context: SourceContext): InstalledContent {
+  const chartName = findRegistryChartName(context.source)
+  if (chartName) return evaluateRegistryChart(context, chartName)
+  const pathField = getTracedString(context.source, ['path'])
+  if (!pathField) return nothingInstalled
+  const folder = resolveSourceFolder(context, pathField)
+  return evaluateFolder(applyOverrideFiles(context, folder), folder)
+}
+
+/** A source names a chart in the field `chart`, or with an OCI URL. */
+function findRegistryChartName(source: TracedMap): TracedString | null {
   const repoUrl = getTracedString(source, ['repoURL'])
-  const chart = getTracedString(source, ['chart']) ?? (repoUrl?.value.startsWith('oci://') ? repoUrl : null)
-  if (chart && isVclusterChart(chart.value.replace(/\/$/, '')))
-    return {
-      clusters: [createCluster(context, noLocalFolder, getTracedString(source, ['targetRevision']))],
-      objects: [],
-    }
-  if (chart) {
-    // Problems with the values of another chart are collected and dropped.
-    const [{ values }] = repository.captureGaps(() =>
-      mergeHelmValues(toChartSource(context, noLocalFolder), repository),
-    )
-    reportOtherChart(repository, chart, values)
-  }
-  const path = getTracedString(source, ['path'])
-  if (chart || !path) return nothingInstalled
-  // idpBuilder serves a folder next to the file as a repository.
-  const folder = repoUrl?.value.startsWith('cnoe://')
-    ? toNormalizedPath(repoUrl.location.file, '..', repoUrl.value.slice('cnoe://'.length), path.value)
-    : toNormalizedPath(path.value)
-  if (repository.listFolder(folder).length === 0)
-    throw new EvaluatorLimitationError(
-      t`It installs ${path.value} of ${repoUrl?.value ?? '?'}, which is not in this folder.`,
-      path.location,
-      repoUrl?.value,
-    )
-  const overrides = listSourceOverrideFiles(context.application, folder, repository)
-  for (const file of overrides) installedPaths.add(file)
-  return installFolder({ ...context, source: applySourceOverrides(source, overrides, repository) }, folder)
+  const ociUrl = repoUrl?.value.startsWith('oci://') ? repoUrl : null
+  return getTracedString(source, ['chart']) ?? ociUrl
 }
 
-function installFolder(context: SourceContext, folder: string): InstalledContent {
+/** We only know the chart of vCluster. Any other is reported if it may install virtual clusters. */
+function evaluateRegistryChart(context: SourceContext, chartName: TracedString): InstalledContent {
+  const { source, repository } = context
+  const nameWithoutFinalSlash = chartName.value.replace(/\/$/, '')
+  if (isVclusterChart(nameWithoutFinalSlash)) {
+    const version = getTracedString(source, ['targetRevision'])
+    return { clusters: [createCluster(context, { folder: null, version })], objects: [] }
+  }
+  // Problems with the values of another chart are of no interest, so they are captured instead of reported.
+  const chartSource = toChartSource(context, { folder: null })
+  const [mergedValues] = repository.captureGaps(() => mergeHelmValues(chartSource, repository))
+  reportOtherChart(repository, chartName, mergedValues.values)
+  return nothingInstalled
+}
+
+/** Returns the folder that the field `path` of a source names. Throws if we do not have it. */
+function resolveSourceFolder({ source, repository }: SourceContext, pathField: TracedString): string {
+  const repoUrl = getTracedString(source, ['repoURL'])
+  const folder = repoUrl?.value.startsWith(idpBuilderScheme)
+    ? toNormalizedPath(
+        repoUrl.location.file,
+        '..',
+        repoUrl.value.slice(idpBuilderScheme.length),
+        pathField.value,
+      )
+    : toNormalizedPath(pathField.value)
+  if (repository.listFolder(folder).length > 0) return folder
+  throw new EvaluatorLimitationError(
+    t`It installs ${pathField.value} of ${repoUrl?.value ?? '?'}, which is not in this folder.`,
+    pathField.location,
+    repoUrl?.value,
+  )
+}
+
+/** Files such as `.argocd-source.yaml` in the folder change the settings of the source. */
+function applyOverrideFiles(context: SourceContext, folder: string): SourceContext {
+  const { application, source, repository, installedPaths } = context
+  const overrideFiles = listSourceOverrideFiles(application, folder, repository)
+  for (const file of overrideFiles) {
+    installedPaths.add(file)
+  }
+  return { ...context, source: applySourceOverrides(source, overrideFiles, repository) }
+}
+
+function evaluateFolder(context: SourceContext, folder: string): InstalledContent {
   const { source, repository, installedPaths } = context
-  const type = detectSourceType(source, folder, repository)
-  if (type === 'plugin') {
-    for (const path of [folder, ...repository.listFolder(folder)]) installedPaths.add(path)
-    throw new EvaluatorLimitationError(t`A plugin renders its files.`, source.location)
-  }
-  if (type === 'helm') {
-    installedPaths.add(folder)
-    // The version is null here, because it comes from the chart in the folder.
-    return installRepositoryChart(repository, folder, createCluster(context, folder, null))
-  }
-  return {
-    clusters: [],
-    objects:
-      type === 'kustomize' ? buildKustomizeSource(context, folder) : readDirectorySource(context, folder),
+  switch (detectSourceType(source, folder, repository)) {
+    case 'plugin':
+      for (const path of [folder, ...repository.listFolder(folder)]) installedPaths.add(path)
+      throw new EvaluatorLimitationError(t`A plugin renders its files.`, source.location)
+    case 'helm':
+      installedPaths.add(folder)
+      return installRepositoryChart(repository, folder, createCluster(context, { folder, version: null }))
+    case 'kustomize':
+      return { clusters: [], objects: buildKustomizeSource(context, folder) }
+    case 'directory':
+      return { clusters: [], objects: readArgoDirectorySource(context, folder) }
   }
 }
 
@@ -147,96 +186,66 @@ function installFolder(context: SourceContext, folder: string): InstalledContent
  * Detects the type of a source as Argo CD does: a type with settings wins over what the folder contains.
  * Settings that are all empty or off do not count, except for a plugin.
  */
-function detectSourceType(
-  source: TracedMap,
-  folder: string,
-  repository: Repository,
-): 'helm' | 'kustomize' | 'directory' | 'plugin' {
+function detectSourceType(source: TracedMap, folder: string, repository: Repository): SourceType {
   if (getTracedMap(source, ['plugin'])) return 'plugin'
-  for (const type of ['helm', 'kustomize', 'directory'] as const)
-    for (const [, leaf] of walkTracedLeaves(getTracedMap(source, [type]) ?? createTracedMap(source.location)))
-      if (leaf.kind === 'scalar' && leaf.value) return type
+  for (const type of ['helm', 'kustomize', 'directory'] as const) {
+    const settings = getTracedMap(source, [type])
+    if (settings && hasActiveSetting(settings)) return type
+  }
   if (isChartFolder(repository, folder)) return 'helm'
   return findKustomizationFile(repository, folder) === null ? 'directory' : 'kustomize'
 }
 
-function toChartSource(
-  { application, source, references }: SourceContext,
-  folder: string | null,
-): ChartSource {
-  const fields = { application: toObjectFields(application), source: toObjectFields(source) }
-  return { source, folder, references, fields }
-}
-
-function createCluster(
-  context: SourceContext,
-  folder: string | null,
-  version: TracedString | null,
-): TracedCluster {
-  const chart = toChartSource(context, folder)
-  const merged = mergeHelmValues(chart, context.repository)
-  const { name, namespace } = readArgoReleaseName(chart.fields)
-  return {
-    tool: 'argo-cd',
-    name: name ?? { kind: 'scalar', value: '', location: context.application.location },
-    namespace,
-    ...toVersionOrRangeFields(version),
-    ...merged,
-    file: context.application.location.file,
-    installerObject: {
-      name: getStringOrEmpty(context.application, metadataNamePath),
-      namespace: getTracedString(context.application, metadataNamespacePath)?.value ?? 'argocd',
-    },
-    hostCluster: ['server', 'name']
-      .map((key) => getTracedString(context.application, ['spec', 'destination', key])?.value)
-      .find(Boolean),
+function hasActiveSetting(settings: TracedMap): boolean {
+  for (const [, leaf] of walkTracedLeaves(settings)) {
+    if (leaf.kind === 'scalar' && leaf.value) return true
   }
+  return false
 }
-
-/** Settings of an Application that Argo CD adds to the kustomization. */
-const kustomizeOverrideFields = ['components', 'namePrefix', 'nameSuffix', 'namespace', 'patches'] as const
 
 function buildKustomizeSource(
   { source, repository, installedPaths }: SourceContext,
   folder: string,
 ): readonly TracedMap[] {
   const file = findKustomizationFile(repository, folder)
-  if (file === null)
+  if (file === null) {
     throw new NotEvaluatedError(
       t`${toNormalizedPath(folder, 'kustomization.yaml')} is not in this repository.`,
     )
+  }
   installedPaths.add(file)
-  const addedFields = pickTracedEntries(getTracedMap(source, ['kustomize']), kustomizeOverrideFields)
-  return buildFolder(repository, folder, createTracedMap(source.location, addedFields))
+  const addedEntries = pickTracedEntries(getTracedMap(source, ['kustomize']), addedKustomizeFields)
+  return buildFolder(repository, folder, { addedFields: createTracedMap(source.location, addedEntries) })
 }
 
-function readDirectorySource(
-  { application, source, repository, installedPaths }: SourceContext,
-  folder: string,
-): readonly TracedMap[] {
-  const settings = getTracedMap(source, ['directory']) ?? undefined
-  const allFiles = isTracedTrue(settings, ['recurse'])
-    ? listFilesRecursively(repository, folder)
-    : repository.listFolder(folder).filter((entry) => !entry.endsWith('/'))
-  const prefixLength = folder === '' ? 0 : folder.length + 1
-  const [include, exclude] = ['include', 'exclude'].map((field) => {
-    const pattern = getTracedString(settings, [field])
-    return pattern && compilePathPattern(pattern.value, 'manifests')
-  })
-  repository.chargeWorkBudget(allFiles.length)
-  const files = allFiles.filter((path) => {
-    const relativePath = path.slice(prefixLength)
-    return (!include || include(relativePath)) && !exclude?.(relativePath)
-  })
-  const jsonnetFile = files.find((path) => path.endsWith('.jsonnet'))
-  const reason = t`Jsonnet is not evaluated.`
-  if (jsonnetFile) repository.reportGap({ file: jsonnetFile, reason, isOurLimitation: true })
-  if (jsonnetFile || getTracedMap(settings, ['jsonnet'])?.entries.size)
-    repository.reportGap({ ...application.location, reason, isOurLimitation: true })
-  const manifests = files.filter(
-    (path) =>
-      /\.(?:ya?ml|json)$/.test(path) && !repository.files.get(path)?.includes('+argocd:skip-file-rendering'),
+/** Describes the Helm release that a source installs, with its merged values. */
+function createCluster(context: SourceContext, origin: ChartOrigin): TracedCluster {
+  const { application, repository } = context
+  const chartSource = toChartSource(context, origin)
+  const mergedValues = mergeHelmValues(chartSource, repository)
+  const { name, namespace } = readArgoReleaseName(chartSource.fields)
+  const destinations = ['server', 'name'].map(
+    (key) => getTracedString(application, ['spec', 'destination', key])?.value,
   )
-  for (const path of manifests) installedPaths.add(path)
-  return manifests.flatMap((path) => readFileObjects(repository, path))
+  return {
+    tool: 'argo-cd',
+    name: name ?? { kind: 'scalar', value: '', location: application.location },
+    namespace,
+    ...toVersionOrRangeFields(origin.version),
+    ...mergedValues,
+    file: application.location.file,
+    installerObject: {
+      name: getStringOrEmpty(application, metadataNamePath),
+      namespace: getTracedString(application, metadataNamespacePath)?.value ?? 'argocd',
+    },
+    hostCluster: destinations.find(Boolean),
+  }
+}
+
+function toChartSource(
+  { application, source, sourceByRef }: SourceContext,
+  { folder }: Pick<ChartOrigin, 'folder'>,
+): ChartSource {
+  const fields = { application: toObjectFields(application), source: toObjectFields(source) }
+  return { source, folder, references: sourceByRef, fields }
 }

@@ -1,48 +1,16 @@
 import { t } from '../../../i18n/index.ts'
-import { formatGoValue } from '../../../core/text/go/template/value.ts'
-import type { Repository } from '../repository.ts'
 import { parseTracedYaml } from '../read-traced.ts'
-import {
-  type FileLine,
-  isTracedTrue,
-  getTracedValue,
-  isTracedMap,
-  getTracedItems,
-  getTracedMap,
-  getTracedMaps,
-  mergeTraced,
-  toPlainJson,
-  setInTracedMap,
-  getStringOrEmpty,
-  getStringList,
-  type TracedValue,
-  listTracedChildren,
-  createTracedMap,
-  type TracedMap,
-  type TracedScalar,
-} from '../traced.ts'
+import { type FileLine, getTracedValue, getTracedMap, getTracedMaps, mergeTraced, toPlainJson, setInTracedMap, getStringList, type TracedMap } from '../traced.ts'
+import { runArgoGitGenerator } from './git-generator.ts'
 import { ExternalGeneratorError, NotEvaluatedError } from './not-evaluated.ts'
-import { normalizeArgoName } from './go-parameters.ts'
-import { noFileLine } from './markers.ts'
-import type { ParameterTemplates } from './parameter-templates.ts'
-import { listMatchingPaths } from './path-pattern.ts'
+import { type ArgoGeneratorContext, flattenParameterSet } from './parameter-sets.ts'
 import { compileLabelSelector } from './selector.ts'
-import { getBaseName } from '../../../core/text/basics.ts'
 
-// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one map
-// of parameters for each Application. Values are "traced": the `at` of each is its file and line, or
-// `noFileLine` if no file contains it. `templates.isGo` tells whether the ApplicationSet has
-// `goTemplate: true`.
+// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one set of parameters for each Application. Each parameter knows the file and line that it comes from.
 
-/** Each set of parameters counts this much towards the limit on the work for a repository. */
+/** These count towards the limit on the work for a repository, in which one object counts as 1. */
+const workPerGenerator = 1
 const workPerParameterSet = 5
-
-interface GeneratorContext {
-  readonly repository: Repository
-  readonly templates: ParameterTemplates
-  /** The parameters of the first generator of a matrix, for the second. */
-  readonly outer?: TracedMap
-}
 
 /** The generators whose results are not in the repository, each with the explanation for the user. */
 const externalGeneratorReasons: Readonly<Record<string, () => string>> = {
@@ -57,215 +25,132 @@ const externalGeneratorReasons: Readonly<Record<string, () => string>> = {
  * Runs a generator, and applies its selector. Without Go templates, each result is a flat map of strings.
  * @throws NotEvaluatedError
  */
-export function generateParameters(generator: TracedMap, context: GeneratorContext): readonly TracedMap[] {
+export function generateParameters(generator: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   const parameterSets = runGenerator(generator, context)
-  context.repository.chargeWorkBudget(1 + workPerParameterSet * parameterSets.length)
+  context.repository.chargeWorkBudget(workPerGenerator + workPerParameterSet * parameterSets.length)
   const selector = getTracedMap(generator, ['selector'])
   if (!selector) return parameterSets
   const isSelected = compileLabelSelector(selector)
-  return parameterSets.filter((parameters) => isSelected(flatten(parameters)))
+  return parameterSets.filter((parameters) => isSelected(flattenParameterSet(parameters)))
 }
 
-function runGenerator(generator: TracedMap, context: GeneratorContext): readonly TracedMap[] {
+function runGenerator(generator: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   for (const [kind, settings] of generator.entries) {
-    const reason = Object.hasOwn(externalGeneratorReasons, kind) ? externalGeneratorReasons[kind] : undefined
-    if (reason) throw new ExternalGeneratorError(reason(), settings.location)
+    const describeReason = Object.hasOwn(externalGeneratorReasons, kind) ? externalGeneratorReasons[kind] : undefined
+    if (describeReason) throw new ExternalGeneratorError(describeReason(), settings.location)
     if (settings.kind !== 'map') continue
     if (kind === 'list') return runListGenerator(settings, context)
-    if (kind === 'git') return runGitGenerator(settings, context)
+    if (kind === 'git') return runArgoGitGenerator(settings, context)
     if (kind === 'matrix') return runMatrixGenerator(settings, context)
     if (kind === 'merge') return runMergeGenerator(settings, context)
   }
   throw new NotEvaluatedError(t`The generator is empty or unknown.`, generator.location)
 }
 
-function runListGenerator(settings: TracedMap, { templates }: GeneratorContext): readonly TracedMap[] {
+function runListGenerator(settings: TracedMap, { renderer }: ArgoGeneratorContext): readonly TracedMap[] {
   const elements = getTracedMaps(settings, ['elements'])
-  const text = getTracedValue(settings, ['elementsYaml'])
-  const parsedYaml =
-    text?.kind === 'scalar'
-      ? parseTracedYaml(String(text.value), text.locateLine ?? (() => text.location))
-      : null
-  if (parsedYaml && !parsedYaml.ok)
-    throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${parsedYaml.message}`, parsedYaml.location)
-  const elementsFromYaml = getTracedMaps(parsedYaml?.documents[0], [])
-  if (templates.isGo) return [...elements, ...elementsFromYaml]
-  return [...elements.map(toStringParameters), ...elementsFromYaml.map(flatten)]
+  const elementsFromYaml = parseElementsYaml(settings)
+  const allElements = [...elements, ...elementsFromYaml]
+  const usesGoTemplates = renderer.isGo
+  if (usesGoTemplates) return allElements
+  for (const element of elements) {
+    requireStringParameters(element)
+  }
+  return allElements.map(flattenParameterSet)
 }
 
-/**
- * Converts a list element for use without Go templates, which allows only strings, and a map of strings
- * called `values`.
- */
-function toStringParameters(element: TracedMap): TracedMap {
+/** Reads the elements that a list generator has as a YAML text. */
+function parseElementsYaml(settings: TracedMap): readonly TracedMap[] {
+  const field = getTracedValue(settings, ['elementsYaml'])
+  if (field?.kind !== 'scalar') return []
+  // If the lines of the text are not lines of a file, everything in it gets the location of the field.
+  const locateLine = field.locateLine ?? (() => field.location)
+  const result = parseTracedYaml(String(field.value), locateLine)
+  if (!result.ok) throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${result.message}`, result.location)
+  return getTracedMaps(result.documents[0], [])
+}
+
+/** Without Go templates, a list element may only have strings, and a map of strings called `values`. */
+function requireStringParameters(element: TracedMap): void {
   for (const [key, value] of element.entries) {
-    const texts = key === 'values' && value.kind === 'map' ? [...value.entries.values()] : [value]
-    const nonString = texts.find((text) => text.kind !== 'scalar' || typeof text.value !== 'string')
-    if (nonString)
-      throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.location)
+    const isValuesMap = key === 'values' && value.kind === 'map'
+    const parameters = isValuesMap ? [...value.entries.values()] : [value]
+    const nonString = parameters.find((parameter) => parameter.kind !== 'scalar' || typeof parameter.value !== 'string')
+    if (nonString) throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.location)
   }
-  return flatten(element)
 }
 
-/** Converts a tree to a flat map from dotted paths to strings. */
-function flatten(parameters: TracedMap): TracedMap {
-  const flatEntries = new Map<string, TracedValue>()
-  const add = (node: TracedValue, path: string): void => {
-    for (const [key, value] of listTracedChildren(node)) add(value, path ? `${path}.${key}` : key)
-    if (node.kind === 'scalar') flatEntries.set(path, { ...node, value: formatGoValue(node.value) })
-  }
-  add(parameters, '')
-  return { ...parameters, entries: flatEntries }
-}
-
-function runGitGenerator(settings: TracedMap, context: GeneratorContext): readonly TracedMap[] {
-  const { repository, templates } = context
-  const folders = getTracedItems(settings, ['directories'])
-  const patterns = folders.length > 0 ? folders : getTracedItems(settings, ['files'])
-  if (patterns.length === 0)
-    throw new NotEvaluatedError(t`The generator has no directories and no files.`, settings.location)
-  const isFolder = folders.length > 0
-  const paths = selectPaths(repository, patterns, isFolder ? 'folders' : 'files')
-  const prefix = getStringOrEmpty(settings, ['pathParamPrefix'])
-  const results = paths.flatMap((path) =>
-    (isFolder ? [createTracedMap(noFileLine)] : readParameterFile(path, context)).map((content) =>
-      mergeTraced(content, createPathParameters(path, isFolder, prefix, templates.isGo)),
-    ),
-  )
-  const values = getTracedMap(settings, ['values'])
-  return values ? results.map((parameters) => addGeneratorValues(parameters, values, context)) : results
-}
-
-/** Lists the paths that match the patterns. An exclusion always wins, wherever it is in the list. */
-function selectPaths(
-  repository: Repository,
-  patterns: readonly TracedValue[],
-  style: 'folders' | 'files',
-): readonly string[] {
-  const matchPatterns = (isExcluded: boolean): readonly string[] =>
-    patterns
-      .filter((pattern) => isTracedTrue(pattern, ['exclude']) === isExcluded)
-      .flatMap((pattern) =>
-        listMatchingPaths(repository, getStringOrEmpty(pattern, ['path']).replace(/^\.?\//, ''), style),
-      )
-  const excluded = new Set(matchPatterns(true))
-  return [...new Set(matchPatterns(false))].filter((path) => !excluded.has(path)).toSorted()
-}
-
-/** Reads a file that contains one map of parameters, or a list of them. */
-function readParameterFile(path: string, { repository, templates }: GeneratorContext): readonly TracedMap[] {
-  const [document = createTracedMap({ file: path, line: 1 })] = repository.readDocuments(path)
-  const items = document.kind === 'list' ? document.items : [document]
-  const maps = items.filter(isTracedMap)
-  if (!repository.isValidYaml(path) || maps.length < items.length)
-    throw new NotEvaluatedError(t`${path} is not a map of parameters.`, document.location)
-  return templates.isGo ? maps : maps.map(flatten)
-}
-
-/** Creates a parameter that is not written in any file. */
-const createScalar = (value: string): TracedScalar => ({ kind: 'scalar', value, location: noFileLine })
-
-/** Creates the parameters that describe a matched path, such as `path.basename`. */
-function createPathParameters(path: string, isFolder: boolean, prefix: string, isGo: boolean): TracedMap {
-  // For a file, this is its folder, or `.` at the root.
-  const folder = isFolder ? path : path.replace(/\/?[^/]*$/, '') || '.'
-  const names = { basename: getBaseName(folder), ...(!isFolder && { filename: getBaseName(path) }) }
-  const nameEntries = Object.entries(names).flatMap(([key, value]) => [
-    [key, createScalar(value)] as const,
-    [`${key}Normalized`, createScalar(normalizeArgoName(value))] as const,
-  ])
-  const segments = folder.split('/').map(createScalar)
-  if (isGo) {
-    const parameters = createTracedMap(noFileLine, [
-      ['path', createScalar(folder)],
-      ...nameEntries,
-      ['segments', { kind: 'list', items: segments, location: noFileLine }],
-    ])
-    const pathMap = createTracedMap(noFileLine, [['path', parameters]])
-    return prefix ? createTracedMap(noFileLine, [[prefix, pathMap]]) : pathMap
-  }
-  const name = prefix ? `${prefix}.path` : 'path'
-  return createTracedMap(noFileLine, [
-    [name, createScalar(folder)],
-    ...nameEntries.map(([key, value]) => [`${name}.${key}`, value] as const),
-    ...segments.map((segment, index) => [`${name}[${index}]`, segment] as const),
-  ])
-}
-
-/** Adds the generator's own `values`, which can use the other parameters. */
-function addGeneratorValues(
-  parameters: TracedMap,
-  values: TracedMap,
-  { templates, outer }: GeneratorContext,
-): TracedMap {
-  const availableParameters = outer ? mergeTraced(parameters, outer) : parameters
-  const filledValues = createTracedMap(values.location, [
-    ['values', templates.fill(values, availableParameters)],
-  ])
-  return mergeTraced(parameters, templates.isGo ? filledValues : flatten(filledValues))
-}
-
-/** Combines every result of the first generator with every result of the second. */
-function runMatrixGenerator(settings: TracedMap, context: GeneratorContext): readonly TracedMap[] {
-  const [first, second, ...extraGenerators] = getTracedMaps(settings, ['generators'])
-  if (!first || !second || extraGenerators.length > 0)
+/** Combines every result of the first generator with every result of the second. If both set a parameter, the first wins. */
+function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
+  const [firstGenerator, secondGenerator, ...extraGenerators] = getTracedMaps(settings, ['generators'])
+  if (!firstGenerator || !secondGenerator || extraGenerators.length > 0) {
     throw new NotEvaluatedError(t`A matrix must have 2 generators.`, settings.location)
-  return generateParameters(first, context).flatMap((firstParameters) =>
-    generateParameters(fillOuterParameters(second, firstParameters, context.templates), {
-      ...context,
-      outer: firstParameters,
-    }).map((secondParameters) => {
-      if (!context.templates.isGo) requireNoConflict(firstParameters, secondParameters, settings.location)
-      return mergeTraced(secondParameters, firstParameters)
-    }),
-  )
+  }
+  const usesGoTemplates = context.renderer.isGo
+  const combinations: TracedMap[] = []
+  for (const firstParameters of generateParameters(firstGenerator, context)) {
+    const filledGenerator = fillSecondGenerator(secondGenerator, firstParameters, context)
+    const secondResults = generateParameters(filledGenerator, { ...context, matrixParameters: firstParameters })
+    for (const secondParameters of secondResults) {
+      if (!usesGoTemplates) requireNoConflict(firstParameters, secondParameters, settings.location)
+      combinations.push(mergeTraced(secondParameters, firstParameters))
+    }
+  }
+  return combinations
 }
 
-/**
- * Fills the parameters of a matrix's first generator into the second. The `values` of the second are filled
- * in later.
- */
-function fillOuterParameters(
-  generator: TracedMap,
-  outer: TracedMap,
-  templates: ParameterTemplates,
-): TracedMap {
-  const values = getTracedMap(generator, ['git', 'values'])
-  if (!values) return templates.fill(generator, outer)
-  const withoutValues = setInTracedMap(generator, ['git', 'values'], undefined)
-  return setInTracedMap(templates.fill(withoutValues, outer), ['git', 'values'], values)
+/** Fills the parameters of a matrix's first generator into the second. The `values` of a git generator are left out, because it fills them itself. */
+function fillSecondGenerator(generator: TracedMap, firstParameters: TracedMap, { renderer }: ArgoGeneratorContext): TracedMap {
+  const gitValuesPath = ['git', 'values']
+  const values = getTracedMap(generator, gitValuesPath)
+  if (!values) return renderer.fill(generator, firstParameters)
+  const generatorWithoutValues = setInTracedMap(generator, gitValuesPath, undefined)
+  const filledGenerator = renderer.fill(generatorWithoutValues, firstParameters)
+  return setInTracedMap(filledGenerator, gitValuesPath, values)
 }
 
 /** Without Go templates, both generators of a matrix may only repeat a parameter with the same value. */
-function requireNoConflict(firstParameters: TracedMap, secondParameters: TracedMap, at: FileLine): void {
-  for (const [key, value] of firstParameters.entries) {
+function requireNoConflict(firstParameters: TracedMap, secondParameters: TracedMap, location: FileLine): void {
+  for (const [key, firstValue] of firstParameters.entries) {
     const secondValue = secondParameters.entries.get(key)
-    if (secondValue?.kind === 'scalar' && value.kind === 'scalar' && secondValue.value !== value.value)
-      throw new NotEvaluatedError(t`Both generators of the matrix set ${key}.`, at)
+    const isConflict = firstValue.kind === 'scalar' && secondValue?.kind === 'scalar' && secondValue.value !== firstValue.value
+    if (isConflict) throw new NotEvaluatedError(t`Both generators of the matrix set ${key}.`, location)
   }
 }
 
-/**
- * Returns the results of the first generator, each merged with the results of the others that have the same
- * `mergeKeys`.
- */
-function runMergeGenerator(settings: TracedMap, context: GeneratorContext): readonly TracedMap[] {
-  const keys = getStringList(settings, ['mergeKeys'])
-  const formatMergeKey = (parameters: TracedMap): string =>
-    JSON.stringify(keys.map((key) => toPlainJson(parameters.entries.get(key) ?? createTracedMap(noFileLine))))
-  const [base, ...overridingResults] = getTracedMaps(settings, ['generators']).map((generator) => {
-    const results = generateParameters(generator, context)
-    const byKey = new Map(results.map((parameters) => [formatMergeKey(parameters), parameters]))
-    if (byKey.size < results.length)
-      throw new NotEvaluatedError(t`Several results have the same ${keys.join(', ')}.`, generator.location)
-    return byKey
-  })
-  if (!base || overridingResults.length === 0 || keys.length === 0)
+/** Returns the results of the first generator, each merged with the results of the others that have the same `mergeKeys`. Later generators win. */
+function runMergeGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
+  const mergeKeys = getStringList(settings, ['mergeKeys'])
+  const generators = getTracedMaps(settings, ['generators'])
+  const [baseResults, ...laterResults] = generators.map((generator) => runAndIndexGenerator(generator, mergeKeys, context))
+  if (!baseResults || laterResults.length === 0 || mergeKeys.length === 0) {
     throw new NotEvaluatedError(t`A merge must have mergeKeys and several generators.`, settings.location)
-  return [...base].map(([key, parameters]) =>
-    overridingResults.reduce(
-      (merged, overrides) => mergeTraced(merged, overrides.get(key) ?? createTracedMap(noFileLine)),
-      parameters,
-    ),
-  )
+  }
+  return [...baseResults].map(([mergeId, baseParameters]) => {
+    let mergedParameters = baseParameters
+    for (const results of laterResults) {
+      const laterParameters = results.get(mergeId)
+      if (laterParameters) mergedParameters = mergeTraced(mergedParameters, laterParameters)
+    }
+    return mergedParameters
+  })
+}
+
+/** Returns the results of a generator by their merge ID, which must be unique. */
+function runAndIndexGenerator(generator: TracedMap, mergeKeys: readonly string[], context: ArgoGeneratorContext): ReadonlyMap<string, TracedMap> {
+  const parameterSets = generateParameters(generator, context)
+  const parametersByMergeId = new Map(parameterSets.map((parameters) => [formatMergeId(parameters, mergeKeys), parameters]))
+  if (parametersByMergeId.size < parameterSets.length) {
+    throw new NotEvaluatedError(t`Several results have the same ${mergeKeys.join(', ')}.`, generator.location)
+  }
+  return parametersByMergeId
+}
+
+/** Returns a text that is equal for sets with the same values for all `mergeKeys`. A missing parameter counts as an empty map. */
+function formatMergeId(parameters: TracedMap, mergeKeys: readonly string[]): string {
+  const values = mergeKeys.map((key) => {
+    const value = parameters.entries.get(key)
+    return value ? toPlainJson(value) : {}
+  })
+  return JSON.stringify(values)
 }

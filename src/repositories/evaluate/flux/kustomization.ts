@@ -103,12 +103,10 @@ function buildObjects(
     return []
   }
   for (const file of listFilesToBuild(repository, path)) installedPaths.add(file)
-  const objects = buildFolder(
-    repository,
-    path,
-    listKustomizeAdditions(kustomization, path, repository),
-    'flux',
-  )
+  const objects = buildFolder(repository, path, {
+    addedFields: listKustomizeAdditions(kustomization, path, repository),
+    isBuiltByFlux: true,
+  })
   const variables = collectFluxVariables(kustomization, store, repository)
   if (!variables) return objects
   try {

@@ -110,4 +110,5 @@ function mergeChartValues(
 /**
  * Kustomize merges `valuesFile` and `valuesInline` itself, so a null removes a key, and never reaches Helm.
  */
-const mergeInline = (base: TracedMap, overrides: TracedMap): TracedMap => mergePatch(base, overrides, 'patch')
+const mergeInline = (base: TracedMap, overrides: TracedMap): TracedMap =>
+  mergePatch(base, overrides, { shouldTakePatchLocation: true })

@@ -1,0 +1,178 @@
+import { isRecoveryStep, type PlanStep } from '../../core/operate/plan/plan.ts'
+import { type RunbookBlock, type RunbookCommandBlock, runbookBlock } from '../../core/operate/runbook/write.ts'
+import { changesCluster } from '../../core/text/shell/command.ts'
+import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
+import { t } from '../../i18n/index.ts'
+import {
+  buildLoopOverClusters,
+  buildScriptForChosenCluster,
+  type ClusterNames,
+  formatClusterNames,
+  parameterizeBlock,
+  readFillInLines,
+} from './shared-scripts.ts'
+
+// Merges the texts and commands ("blocks") that several virtual clusters have in one step of a plan. Commands that differ only in the names of the clusters are shown once, with variables. A script loops over these clusters if that is safe. Otherwise, the reader chooses one cluster at a time, as for a restore.
+
+/** The blocks that one virtual cluster has in a step. */
+export interface ClusterBlocks {
+  readonly label: string
+  /** Null if they are unknown or cannot be used in a script. */
+  readonly names: ClusterNames | null
+  readonly blocks: readonly RunbookBlock[]
+}
+
+interface MergeScope {
+  /** Whether, as far as the files say, one context of kubectl serves all commands. */
+  readonly hasOneKubeContext: boolean
+  /** The number of virtual clusters in the whole plan. A step may be for fewer. */
+  readonly clusterCount: number
+}
+
+/** The blocks that several virtual clusters have in common in a step. */
+interface CommonBlocks {
+  readonly step: PlanStep
+  readonly clusterNames: readonly ClusterNames[]
+  readonly blocks: readonly RunbookBlock[]
+  /** Those of `blocks` that read variables such as `$name`, and so need a script around them that sets these. */
+  readonly commandsWithVariables: readonly RunbookCommandBlock[]
+}
+
+/** Returns the blocks of a step for all virtual clusters. One commit serves them all, so everything up to the last Git command appears once. */
+export function mergeStepBlocks(step: PlanStep, clusters: readonly ClusterBlocks[], scope: MergeScope): readonly RunbookBlock[] {
+  const { blocksThroughGit } = splitAfterLastGitCommand(clusters[0]?.blocks ?? [])
+  const clustersWithLaterBlocks = clusters
+    .map((cluster) => ({ ...cluster, blocks: splitAfterLastGitCommand(cluster.blocks).laterBlocks }))
+    .filter(({ blocks }) => blocks.length > 0)
+  const groups = groupSimilarClusters(clustersWithLaterBlocks)
+  return [...blocksThroughGit, ...groups.flatMap((group) => buildGroupBlocks(step, group, scope))]
+}
+
+export function formatClusterLabels(clusters: readonly { readonly label: string }[]): string {
+  return clusters.map(({ label }) => label).join(', ')
+}
+
+function splitAfterLastGitCommand(blocks: readonly RunbookBlock[]) {
+  const splitIndex = blocks.findLastIndex(usesGit) + 1
+  return { blocksThroughGit: blocks.slice(0, splitIndex), laterBlocks: blocks.slice(splitIndex) }
+}
+
+function usesGit(block: RunbookBlock): boolean {
+  return isCommandBlock(block) && block.programCalls.some(({ program }) => program === 'git')
+}
+
+function isCommandBlock(block: RunbookBlock): block is RunbookCommandBlock {
+  return block.kind === 'command'
+}
+
+/** Groups the clusters whose blocks differ only in their names. For example, another backing store has another backup, and so starts a new group. */
+function groupSimilarClusters(clusters: readonly ClusterBlocks[]): readonly (readonly ClusterBlocks[])[] {
+  const groups: [ClusterBlocks, ...ClusterBlocks[]][] = []
+  for (const cluster of clusters) {
+    const similarGroup = groups.find(([firstCluster]) => replaceNamesByVariables([firstCluster, cluster]) !== null)
+    if (similarGroup) similarGroup.push(cluster)
+    else groups.push([cluster])
+  }
+  return groups
+}
+
+/** Returns one list of blocks that stands for those of all clusters, or null if they differ in more than their names. */
+function replaceNamesByVariables(clusters: readonly ClusterBlocks[]): readonly RunbookBlock[] | null {
+  const firstBlocks = clusters[0]?.blocks ?? []
+  const areBlocksIdentical = new Set(clusters.map(({ blocks }) => JSON.stringify(blocks))).size === 1
+  if (areBlocksIdentical) return firstBlocks
+
+  const clusterNames = listKnownNames(clusters)
+  const areAllNamesKnown = clusterNames.length === clusters.length
+  const hasSameBlockCount = clusters.every(({ blocks }) => blocks.length === firstBlocks.length)
+  if (!areAllNamesKnown || !hasSameBlockCount) return null
+
+  const commonBlocks = firstBlocks.map((_, position) => {
+    const blockOfEachCluster = clusters.map(({ blocks }) => blocks[position]).filter((block) => block !== undefined)
+    return parameterizeBlock(blockOfEachCluster, clusterNames)
+  })
+  return commonBlocks.every((block) => block !== null) ? commonBlocks : null
+}
+
+function listKnownNames(clusters: readonly ClusterBlocks[]): readonly ClusterNames[] {
+  return clusters.map(({ names }) => names).filter((names) => names !== null)
+}
+
+/** Returns the blocks for a group of similar clusters: once for all if possible, and otherwise for each under its label. */
+function buildGroupBlocks(step: PlanStep, group: readonly ClusterBlocks[], scope: MergeScope): readonly RunbookBlock[] {
+  const common = findCommonBlocks(step, group)
+  if (!common) return group.flatMap(({ label, blocks }) => [runbookBlock.introduction(t`For ${label}:`), ...blocks])
+
+  const heading = buildGroupHeading(group, common, scope)
+  if (common.commandsWithVariables.length === 0) return [...heading, ...common.blocks]
+  const canLoop = scope.hasOneKubeContext && !needsDecisionPerCluster(common)
+  const body = canLoop ? wrapCommandsInLoops(common) : wrapCommandsForChosenCluster(common)
+  return [...heading, ...body]
+}
+
+function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
+  const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
+  if (!blocks) return null
+  // A command has got variables if its text is no longer the one that the first cluster had.
+  const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
+  const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
+  return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
+}
+
+function buildGroupHeading(group: readonly ClusterBlocks[], { blocks }: CommonBlocks, scope: MergeScope): readonly RunbookBlock[] {
+  const heading: RunbookBlock[] = []
+  const isForSomeClustersOnly = group.length < scope.clusterCount
+  if (isForSomeClustersOnly) heading.push(runbookBlock.introduction(t`For ${formatClusterLabels(group)}:`))
+  if (!scope.hasOneKubeContext && blocks.some(isCommandBlock)) {
+    const contextHint = t`Do this for each virtual cluster. They may need different contexts of kubectl, so check it each time.`
+    heading.push(runbookBlock.text(contextHint))
+  }
+  return heading
+}
+
+/** The reader must decide for each cluster whether to roll it back, whether to make a second change (such as pruning after a sync), and what to fill in. */
+function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: CommonBlocks): boolean {
+  if (isRecoveryStep(step)) return true
+  const hasSeveralChanges = commandsWithVariables.filter(changesCluster).length > 1
+  return hasSeveralChanges || blocks.filter(isCommandBlock).some(mayHavePlaceholders)
+}
+
+/** Besides its fill-in lines, a command may have placeholders in raw shell text that changes the cluster, such as the values of a Secret. */
+function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
+  if (readFillInLines(command) !== '') return true
+  return command.programCalls.some(({ program, changeScope }) => {
+    const isRawShellText = program === ''
+    return isRawShellText && changeScope === 'cluster'
+  })
+}
+
+/** Makes each command with variables run for all clusters. A command that changes a cluster also runs the checks that follow it, so that a failed upgrade does not spread to the next cluster. */
+function wrapCommandsInLoops({ step, clusterNames, blocks, commandsWithVariables }: CommonBlocks): readonly RunbookBlock[] {
+  return blocks.map((block) => {
+    if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
+    const isChange = changesCluster(block)
+    const loopBody = isChange ? commandsWithVariables.slice(commandsWithVariables.indexOf(block)) : [block]
+    const loop = buildLoopOverClusters(clusterNames, loopBody, { shouldCheckReleasesFirst: isChange })
+    const title = t`${block.title ?? step.title} (${clusterNames.length} virtual clusters)`
+    return { ...block, ...loop, title }
+  })
+}
+
+/** Asks the reader to choose a cluster, and makes each command with variables run for that one. */
+function wrapCommandsForChosenCluster({ step, clusterNames, blocks, commandsWithVariables }: CommonBlocks): readonly RunbookBlock[] {
+  const wrappedBlocks = blocks.map((block) => {
+    if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
+    return { ...block, ...buildScriptForChosenCluster(clusterNames, block) }
+  })
+  return [buildClusterPrompt(step, clusterNames), ...wrappedBlocks]
+}
+
+function buildClusterPrompt(step: PlanStep, clusterNames: readonly ClusterNames[]): RunbookBlock {
+  const choices = [...new Set(clusterNames.map(formatClusterNames))].join(', ')
+  return runbookBlock.command(
+    declarePlaceholderVariable('CLUSTER', 'CHOICE'),
+    isRecoveryStep(step)
+      ? t`Replace CHOICE with one of ${choices}. Repeat the step from here for each one that must go back.`
+      : t`Replace CHOICE with one of ${choices}. Repeat the step from here for each of them.`,
+  )
+}
