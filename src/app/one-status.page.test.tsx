@@ -142,7 +142,7 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     }
     expect(status.state).not.toBe('ready')
     expect(status.state === 'unchecked' && status.errorCount + status.warningCount > 0).toBe(false)
-    const several = combineSafeFixes(config, view, viewAt)
+    const several = combineSafeFixes(config, view, { deriveView: viewAt })
     const after = several ? assessReadiness(viewAt(apply(config, several.patch)), config) : status
     expect(after.errorCount + after.warningCount).toBe(
       status.errorCount + status.warningCount - (several?.fixedCount ?? 0),

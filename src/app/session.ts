@@ -18,7 +18,8 @@ import {
 } from './base/state/storage.ts'
 import { loadRulesAndTemplates, waitForState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
-import { identifyTab, startSavingDrafts } from './drafts/keep-drafts.ts'
+import { startSavingDrafts } from './drafts/keep-drafts.ts'
+import { identifyTab } from './drafts/tab-identity.ts'
 import { startSavingTabState } from './drafts/keep-saving.ts'
 import type { Config } from '../core/config.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
@@ -52,13 +53,13 @@ const importDraftsModule = () => import('./base/state/drafts.ts')
 export async function startSession(): Promise<() => void> {
   const sessionEnd = new AbortController()
   // The two IDs differ in a duplicated browser tab.
-  const { id: tabId, from: previousTabId } = await identifyTab()
+  const { tabId, previousTabId } = await identifyTab()
   const start = await chooseSessionStart(previousTabId)
   await fillStore(start)
 
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
   const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
-  startSavingDrafts(tabId, isNewerThanDraft, sessionEnd.signal)
+  startSavingDrafts({ tabId, isNewerThanDraft, signal: sessionEnd.signal })
 
   if (start.linkToShow !== null) await openLinkAtCurrentView(start.linkToShow)
   else if (start.source === 'draft-of-link') announceDraftOfLink()

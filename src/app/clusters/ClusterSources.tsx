@@ -13,38 +13,53 @@ import { messages } from './messages.ts'
  * the host cluster and files from Git, with a button to load each.
  */
 export function ClusterSources(): React.JSX.Element {
-  const host = useWizard(({ config }) => config.host)
-  const readingTime = host?.reading?.at ?? 0
-  const age = useAge(readingTime)
-  const runningClusters = host?.virtualClusters
-  const { source, files, fleet } = useClusters()
   return (
     <Panel className={styles['sources']}>
-      <PanelRow>
-        <Icon name="terminal" />
-        <p>
-          <b>{messages.fromCluster()}</b>
-          <small data-old={Boolean(runningClusters) && isHostReadingOld(age)}>
-            {runningClusters
-              ? `${messages.clusters(runningClusters.length)}, ${describeAge(age)}`
-              : messages.clusterHelp()}
-          </small>
-        </p>
-        <Button onClick={() => openDialog({ name: 'import-running-clusters' })}>
-          {runningClusters ? messages.readAgain() : messages.stepsToRead()}
-        </Button>
-      </PanelRow>
-      <PanelRow>
-        <Icon name="open" />
-        <p>
-          <b>{messages.fromGit()}</b>
-          <small>
-            {files.length > 0 ? messages.clusters(fleet.clusters.length) : messages.nothingHelp()}{' '}
-            <bdi>{source}</bdi>
-          </small>
-        </p>
-        <ButtonLink href="#open">{messages.open()}</ButtonLink>
-      </PanelRow>
+      <HostClusterRow />
+      <GitFilesRow />
     </Panel>
+  )
+}
+
+/** Says how many virtual clusters the pasted kubectl output lists, and how old that output is. */
+function HostClusterRow(): React.JSX.Element {
+  const hostFacts = useWizard(({ config }) => config.host)
+  const readAtTimestamp = hostFacts?.reading?.at ?? 0
+  const outputAge = useAge(readAtTimestamp)
+  const runningClusters = hostFacts?.virtualClusters
+  const isOutputOld = Boolean(runningClusters) && isHostReadingOld(outputAge)
+  return (
+    <PanelRow>
+      <Icon name="terminal" />
+      <p>
+        <b>{messages.fromHostCluster()}</b>
+        <small data-old={isOutputOld}>
+          {runningClusters
+            ? `${messages.clusterCount(runningClusters.length)}, ${describeAge(outputAge)}`
+            : messages.pasteOutputHelp()}
+        </small>
+      </p>
+      <Button onClick={() => openDialog({ name: 'import-running-clusters' })}>
+        {runningClusters ? messages.checkHostAgain() : messages.checkHostCluster()}
+      </Button>
+    </PanelRow>
+  )
+}
+
+/** Says how many virtual clusters the opened files install, and from which folder or zip they came. */
+function GitFilesRow(): React.JSX.Element {
+  const { source: folderOrZipName, files, fleet: assessment } = useClusters()
+  return (
+    <PanelRow>
+      <Icon name="open" />
+      <p>
+        <b>{messages.fromGit()}</b>
+        <small>
+          {files.length > 0 ? messages.clusterCount(assessment.clusters.length) : messages.openFilesHelp()}{' '}
+          <bdi>{folderOrZipName}</bdi>
+        </small>
+      </p>
+      <ButtonLink href="#open">{messages.openFiles()}</ButtonLink>
+    </PanelRow>
   )
 }

@@ -7,52 +7,56 @@ import { getTodayIsoDate } from '../base/state/version-advice.ts'
 // Provides the rows of the table of virtual clusters. It merges those found in the user's files with those
 // that run on the host cluster.
 
-/** A lower rank comes first. Clusters of the same rank keep the order of their upgrades. */
-function rankByUrgency({ runningHealth, driftDescription }: AssessedCluster): number {
-  if (runningHealth?.state === 'down') return 0
-  if (runningHealth?.state === 'partly') return 1
-  const differsFromGit = driftDescription !== null
-  return differsFromGit ? 2 : 3
+/** Clusters with a lower rank come first in the table. */
+const urgencyRanks = { down: 0, partlyWorking: 1, differsFromGit: 2, other: 3 }
+
+/**
+ * Returns all virtual clusters, the most urgent first. Equally urgent ones keep their order.
+ * @param clustersInFiles null if no files are open
+ */
+export function useComparedClusters(
+  clustersInFiles: readonly AssessedCluster[] | null,
+): readonly AssessedCluster[] {
+  const hostFacts = useWizard(({ config }) => config.host)
+  const [sortedClusters, setSortedClusters] = useState<readonly AssessedCluster[]>([])
+  useEffect(() => {
+    let isCancelled = false
+    compareWithRunningClusters(clustersInFiles, hostFacts, {
+      today: getTodayIsoDate(),
+      runningClusters: hostFacts?.virtualClusters ?? [],
+    })
+      .then((mergedClusters) => {
+        if (isCancelled) return
+        const clusters = mergedClusters.map((cluster) => restoreLabel(cluster, clustersInFiles ?? []))
+        setSortedClusters(clusters.toSorted((a, b) => rankUrgency(a) - rankUrgency(b)))
+      })
+      .catch(reportLoadFailure)
+    return () => {
+      isCancelled = true
+    }
+  }, [clustersInFiles, hostFacts])
+  return sortedClusters
 }
 
 /**
- * The comparison may change a label, for example when it merges two rows. A patch finds its cluster by the
- * label that it has in the files, so the page keeps that one.
+ * Gives a cluster back the label that it had before the merge, which may change labels when it joins two
+ * rows. The code that later edits the user's files finds the cluster by its original label.
  */
 function restoreLabel(
   cluster: AssessedCluster,
   clustersInFiles: readonly AssessedCluster[],
 ): AssessedCluster {
-  const original = clustersInFiles.find(
+  const originalCluster = clustersInFiles.find(
     ({ file, releaseIdInFile, tracedCluster }) =>
       file === cluster.file &&
       releaseIdInFile === cluster.releaseIdInFile &&
       tracedCluster === cluster.tracedCluster,
   )
-  return original ? { ...cluster, uniqueLabel: original.uniqueLabel } : cluster
+  return originalCluster ? { ...cluster, uniqueLabel: originalCluster.uniqueLabel } : cluster
 }
 
-/** `clustersInFiles` is null if no files are open. The most urgent cluster comes first. */
-export function useComparedClusters(
-  clustersInFiles: readonly AssessedCluster[] | null,
-): readonly AssessedCluster[] {
-  const host = useWizard(({ config }) => config.host)
-  const [compared, setCompared] = useState<readonly AssessedCluster[]>([])
-  useEffect(() => {
-    let isLatest = true
-    compareWithRunningClusters(clustersInFiles, host, {
-      today: getTodayIsoDate(),
-      runningClusters: host?.virtualClusters ?? [],
-    })
-      .then((clusters) => {
-        if (!isLatest) return
-        const rows = clusters.map((cluster) => restoreLabel(cluster, clustersInFiles ?? []))
-        setCompared(rows.toSorted((a, b) => rankByUrgency(a) - rankByUrgency(b)))
-      })
-      .catch(reportLoadFailure)
-    return () => {
-      isLatest = false
-    }
-  }, [clustersInFiles, host])
-  return compared
+function rankUrgency({ runningHealth, driftDescription }: AssessedCluster): number {
+  if (runningHealth?.state === 'down') return urgencyRanks.down
+  if (runningHealth?.state === 'partly') return urgencyRanks.partlyWorking
+  return driftDescription === null ? urgencyRanks.other : urgencyRanks.differsFromGit
 }

@@ -23,101 +23,98 @@ import {
 } from './sides.ts'
 import { type ChartLoadResult, useRenderedSides } from './render-sides.ts'
 
-// The output tab "Compare". It compares the current values or manifests with a baseline (`against`): the
-// running release (`previous`), the chart defaults, another chart version (`other`), a shared link or the
-// user's own draft (`yours`). `ends` are the two sides of the comparison.
+// The output tab "Compare". It compares the current values or manifests with a baseline: the running release,
+// the chart defaults, another chart version, a shared link or the user's own draft.
 
-const isNamedBaseline = (value: string): value is Exclude<Baseline, 'version'> =>
-  ['defaults', 'previous', 'yours', 'link'].includes(value)
+type NamedBaseline = Exclude<Baseline, 'version'>
 
-/** The value of an option is either the name of a baseline or a minor version, such as `0.36`. */
-function onSelect(value: string): void {
-  if (isNamedBaseline(value)) updateComparison({ baseline: value })
-  else updateComparison({ baseline: 'version', otherMinor: value, isReversed: false })
+/** The IDs of all baselines except another chart version, which its minor identifies. */
+const baselineIds = {
+  chartDefaults: 'defaults',
+  runningRelease: 'previous',
+  ownDraft: 'yours',
+  sharedLink: 'link',
+} as const satisfies Record<string, NamedBaseline>
+
+const comparableParts: readonly ComparedPart[] = ['values', 'manifests']
+
+export default function ComparePane(): React.JSX.Element {
+  const { baseline, otherMinor, isReversed, part } = useComparison()
+  // The state is deferred so that typing stays responsive: a comparison renders up to two more
+  // configurations.
+  const wizardState = useDeferredValue(useWizard((state) => state))
+  const { config, areRulesLoaded } = wizardState
+  const linkBaselines = useLinkBaselines()
+  const sides = useMemo(
+    () => buildComparisonSides({ baseline, otherMinor, isReversed }, config, linkBaselines),
+    [baseline, otherMinor, isReversed, config, linkBaselines],
+  )
+  const loadingNote = (
+    <p className={styles['waiting']} aria-busy="true">
+      {messages.loadingChart()}
+    </p>
+  )
+  return (
+    <>
+      <CompareBar sides={sides} part={part} />
+      <div className={styles['body']} data-part={part}>
+        <Suspense fallback={loadingNote}>
+          {areRulesLoaded ? <Comparison sides={sides} part={part} wizardState={wizardState} /> : loadingNote}
+        </Suspense>
+      </div>
+    </>
+  )
 }
 
 /**
- * Returns the extra baselines that exist once a link was opened: the user's draft, and the link unless the
- * page shows it.
+ * Returns the extra baselines that exist once a shared link was opened: the user's draft, and the link itself
+ * unless the page shows it unchanged.
  */
 function useLinkBaselines(): LinkBaselines {
   const link = useReceivedLink()
-  const isShared = useWizard(({ config }) => link?.config === config)
+  const isShowingLink = useWizard(({ config }) => link?.config === config)
   return useMemo(
     () => ({
       draftConfig: link?.yours ?? null,
-      linkConfig: isShared ? null : (link?.config ?? null),
-      isShowingLink: isShared,
+      linkConfig: isShowingLink ? null : (link?.config ?? null),
+      isShowingLink,
     }),
-    [link, isShared],
+    [link, isShowingLink],
   )
 }
-
-/** Selects what to compare the current values with. */
-function BaselineSelect({ against }: { readonly against: Baseline }): React.JSX.Element {
-  const id = useId()
-  const chart = useWizard((state) => state.config.chart)
-  const previous = useWizard((state) => state.config.cluster.previous)
-  const other = resolveOtherMinor(useComparison(), chart)
-  const { draftConfig, linkConfig } = useLinkBaselines()
-  return (
-    <div className={compareBarStyles['against']}>
-      <label htmlFor={id}>{messages.compareWith()}</label>
-      <SelectInput
-        id={id}
-        value={against === 'version' ? other : against}
-        options={[
-          ...(draftConfig ? [{ value: 'yours', label: messages.yours() }] : []),
-          ...(linkConfig ? [{ value: 'link', label: messages.link() }] : []),
-          { value: 'defaults', label: messages.chartDefaults() },
-          ...(previous ? [{ value: 'previous', label: messages.runs(previous.chart) }] : []),
-          ...chartMinorsNewestFirst
-            .filter((minor) => minor !== chart)
-            .map((minor) => ({ value: minor, label: messages.chart(minor) })),
-        ]}
-        onChange={(event) => onSelect(event.target.value)}
-      />
-    </div>
-  )
-}
-
-const parts: readonly ComparedPart[] = ['values', 'manifests']
-
-const isPart = (value: string): value is ComparedPart => parts.some((part) => part === value)
-
-/** Replaces the marks in a message with the titles of both sides, which may contain any text. */
-const buildTitleMarks = ({ from, to }: ComparisonSides): WordsProps['marks'] => ({
-  from: () => <strong>{from.title}</strong>,
-  to: () => <strong>{to.title}</strong>,
-})
 
 interface CompareBarProps {
-  readonly ends: ComparisonSides
+  readonly sides: ComparisonSides
   readonly part: ComparedPart
 }
 
-/** Shows both sides and selects which part to compare. */
-function CompareBar({ ends, part }: CompareBarProps): React.JSX.Element {
+/** Names both sides, and lets the user select the baseline and whether to compare values or manifests. */
+function CompareBar({ sides, part }: CompareBarProps): React.JSX.Element {
   const { isReversed } = useComparison()
-  const { baseline } = ends
+  const { baseline, from, to } = sides
+  // The titles may contain any text, so they are rendered in place of tags and are not part of the message.
+  const renderersByTag: WordsProps['marks'] = {
+    from: () => <strong>{from.title}</strong>,
+    to: () => <strong>{to.title}</strong>,
+  }
   return (
     <div className={compareBarStyles['bar']}>
-      <BaselineSelect against={baseline} />
+      <BaselineSelect baseline={baseline} />
       <SegmentedControl
         name="compare-part"
-        label={messages.part()}
+        label={messages.comparedPartLabel()}
         className={compareBarStyles['parts'] ?? ''}
-        options={parts.map((option) => ({ value: option, label: messages[option]() }))}
+        options={comparableParts.map((value) => ({ value, label: messages[value]() }))}
         value={part}
-        onChange={(value) => isPart(value) && updateComparison({ part: value })}
+        onChange={selectComparedPart}
       />
       <p className={compareBarStyles['direction']}>
         <span>
-          <RichText text={messages.direction()} marks={buildTitleMarks(ends)} />
+          <RichText text={messages.direction()} marks={renderersByTag} />
         </span>
         {baseline === 'version' && (
           <Button size="small" onClick={() => updateComparison({ isReversed: !isReversed })}>
-            {messages.swap()}
+            {messages.swapSides()}
           </Button>
         )}
       </p>
@@ -125,22 +122,76 @@ function CompareBar({ ends, part }: CompareBarProps): React.JSX.Element {
   )
 }
 
+function selectComparedPart(optionValue: string): void {
+  const part = comparableParts.find((candidate) => candidate === optionValue)
+  if (part) updateComparison({ part })
+}
+
+/** The value of an option is either one of the `baselineIds` or a chart minor, such as `0.36`. */
+function BaselineSelect({ baseline }: { readonly baseline: Baseline }): React.JSX.Element {
+  const selectId = useId()
+  const currentMinor = useWizard((state) => state.config.chart)
+  const runningRelease = useWizard((state) => state.config.cluster.previous)
+  const otherMinor = resolveOtherMinor(useComparison(), currentMinor)
+  const { draftConfig, linkConfig } = useLinkBaselines()
+
+  const labels = messages.baselines
+  const options: { value: string; label: string }[] = []
+  if (draftConfig) options.push({ value: baselineIds.ownDraft, label: labels.ownDraft() })
+  if (linkConfig) options.push({ value: baselineIds.sharedLink, label: labels.sharedLink() })
+  options.push({ value: baselineIds.chartDefaults, label: labels.chartDefaults() })
+  if (runningRelease) {
+    options.push({ value: baselineIds.runningRelease, label: labels.runningRelease(runningRelease.chart) })
+  }
+  for (const minor of chartMinorsNewestFirst) {
+    if (minor !== currentMinor) options.push({ value: minor, label: labels.otherChart(minor) })
+  }
+  return (
+    <div className={compareBarStyles['against']}>
+      <label htmlFor={selectId}>{messages.compareWith()}</label>
+      <SelectInput
+        id={selectId}
+        value={baseline === 'version' ? otherMinor : baseline}
+        options={options}
+        onChange={(event) => selectBaseline(event.target.value)}
+      />
+    </div>
+  )
+}
+
+function selectBaseline(optionValue: string): void {
+  const namedBaseline = Object.values(baselineIds).find((id) => id === optionValue)
+  if (namedBaseline) updateComparison({ baseline: namedBaseline })
+  else updateComparison({ baseline: 'version', otherMinor: optionValue, isReversed: false })
+}
+
+interface ComparisonProps extends CompareBarProps {
+  readonly wizardState: WizardState
+}
+
+/** Renders each side with its chart, and shows how their values or manifests differ. */
+function Comparison({ sides, part, wizardState }: ComparisonProps): React.JSX.Element {
+  const renderResult = useRenderedSides(sides, wizardState)
+  if (!renderResult.ok) return <MissingChart chartMinor={renderResult.chart} reason={renderResult.reason} />
+  if (part === 'manifests') return <ManifestsDiff sides={renderResult.sides} />
+  return <ValuesDiff sides={renderResult.sides} />
+}
+
 interface MissingChartProps {
-  /** The missing minor version. */
-  readonly chart: string
+  readonly chartMinor: string
   readonly reason: Extract<ChartLoadResult, { readonly ok: false }>['reason']
 }
 
-/** Shown if the selected chart is not available. */
-function MissingChart({ chart, reason }: MissingChartProps): React.JSX.Element {
+/** Says that a chart version is not supported, or that it could not be loaded. */
+function MissingChart({ chartMinor, reason }: MissingChartProps): React.JSX.Element {
   return (
     <div className={styles['message']}>
       {reason === 'unknown' ? (
-        <EmptyState icon="info" title={messages.unknownChart(chart)}>
-          {messages.chooseAnother()}
+        <EmptyState icon="info" title={messages.unsupportedChart(chartMinor)}>
+          {messages.chooseAnotherVersion()}
         </EmptyState>
       ) : (
-        <EmptyState icon="warning" title={messages.unreachableChart(chart)}>
+        <EmptyState icon="warning" title={messages.unreachableChart(chartMinor)}>
           <p>{loadFailure.text()}</p>
           <Button size="small" onClick={() => reloadPage()}>
             {loadFailure.reload()}
@@ -148,47 +199,5 @@ function MissingChart({ chart, reason }: MissingChartProps): React.JSX.Element {
         </EmptyState>
       )}
     </div>
-  )
-}
-
-interface ComparisonProps {
-  readonly ends: ComparisonSides
-  readonly part: ComparedPart
-  readonly state: WizardState
-}
-
-/** Derives both sides and shows the selected part. */
-function Comparison({ ends, part, state }: ComparisonProps): React.JSX.Element {
-  const loaded = useRenderedSides(ends, state)
-  if (!loaded.ok) return <MissingChart chart={loaded.chart} reason={loaded.reason} />
-  const { sides } = loaded
-  if (part === 'manifests') return <ManifestsDiff pair={sides} />
-  return <ValuesDiff pair={sides} />
-}
-
-export default function ComparePane(): React.JSX.Element {
-  const { baseline, otherMinor, isReversed, part } = useComparison()
-  // Deferred so that typing stays responsive: a comparison derives up to two more configurations.
-  const state = useDeferredValue(useWizard((wizardState) => wizardState))
-  const { config, areRulesLoaded } = state
-  const linkBaselines = useLinkBaselines()
-  const ends = useMemo(
-    () => buildComparisonSides({ baseline, otherMinor, isReversed }, config, linkBaselines),
-    [baseline, otherMinor, isReversed, config, linkBaselines],
-  )
-  const loadingNote = (
-    <p className={styles['waiting']} aria-busy="true">
-      {messages.loading()}
-    </p>
-  )
-  return (
-    <>
-      <CompareBar ends={ends} part={part} />
-      <div className={styles['body']} data-part={part}>
-        <Suspense fallback={loadingNote}>
-          {areRulesLoaded ? <Comparison ends={ends} part={part} state={state} /> : loadingNote}
-        </Suspense>
-      </div>
-    </>
   )
 }

@@ -25,106 +25,79 @@ import type { RenderedSides, RenderedSide } from './render-sides.ts'
 
 const DiffPane = lazy(() => loadEditor(() => import('../../editor/DiffPane.tsx')))
 
-interface DiffViewProps {
-  /** Accessible name: `Values`. */
-  readonly label: string
-  /** Identifies the texts. The view scrolls to the top when it changes. */
-  readonly subject: string
-  readonly texts: TextPair
+const signsByChangeKind = { added: '+', removed: '−', changed: '~', replaced: '!' } as const
+
+interface DiffProps {
+  readonly sides: RenderedSides
 }
 
-/** Line-by-line diff at first and on phones, replaced by the diff editor once it is loaded. */
-function DiffView({ label, subject, texts }: DiffViewProps): React.JSX.Element {
-  const theme = useShownTheme()
-  if (texts.before === texts.after)
-    return (
-      <div className={styles['same']}>
-        <EmptyState title={messages.noDifferences()} />
-      </div>
-    )
-  const plainDiff = (
-    <div className={styles['plain']} data-testid="plain-diff">
-      <DiffLines label={label} {...texts} />
-    </div>
-  )
+/** Shows the settings that differ, described in plain words. */
+export function ValuesDiff({ sides }: DiffProps): React.JSX.Element {
+  const comparison = useMemo(() => comparePair(sides), [sides])
   return (
-    <div className={styles['frame']}>
-      {isNarrowScreen() ? (
-        plainDiff
+    <div className={comparePaneStyles['message']} data-testid="compare-summary">
+      {comparison.changes.length > 0 ? (
+        <SummaryChanges {...comparison} />
       ) : (
-        <Suspense fallback={plainDiff}>
-          <DiffPane label={label} subject={subject} {...texts} theme={theme} />
-        </Suspense>
+        <EmptyState title={messages.noDifferences()} />
       )}
     </div>
   )
 }
 
-/** Whether either side is a Secret. */
-const isSecret = ({ before, after }: ObjectEntry): boolean => (after ?? before)?.kind === 'Secret'
-
-const signs = { added: '+', removed: '−', changed: '~', replaced: '!' } as const
-
-interface ObjectListProps {
-  readonly entries: readonly ObjectEntry[]
-  /** Key of the selected entry; null for all of them. */
-  readonly chosen: string | null
-  readonly onChoose: (key: string | null) => void
-}
-
-/** Selects one changed object or all. Objects that differ only in the chart label are collapsed. */
-function ObjectList({ entries, chosen, onChoose }: ObjectListProps): React.JSX.Element {
-  const changedEntries = entries.filter(({ isLabelOnly }) => !isLabelOnly)
-  const labelOnlyEntries = entries.filter(({ isLabelOnly }) => isLabelOnly)
-  const renderRow = (entry: ObjectEntry): React.JSX.Element => (
-    <Row key={entry.key} entry={entry} checked={entry.key === chosen} onChoose={() => onChoose(entry.key)} />
+/** Lists the objects that differ, beside a diff of the selected one or of all of them. */
+export function ManifestsDiff({ sides }: DiffProps): React.JSX.Element {
+  const { from, to } = sides
+  const [selectedKey, setSelectedKey] = useState<string | null>(null)
+  const manifestChanges = useMemo(
+    () => compareManifests(from.view.manifests, to.view.manifests),
+    [from.view.manifests, to.view.manifests],
   )
+  const entries = useMemo(() => listObjectEntries(manifestChanges), [manifestChanges])
+  const selectedEntry = entries.find(({ key }) => key === selectedKey)
+  const shownEntries = useMemo(
+    () => (selectedEntry ? [selectedEntry] : entries.filter((entry) => !entry.isLabelOnly)),
+    [selectedEntry, entries],
+  )
+  const texts = useMemo(() => buildManifestDiffTexts(shownEntries, sides), [shownEntries, sides])
+  const rejectedSides = [from, to].filter(({ view }) => view.helmRejections.length > 0)
+  if (rejectedSides.length > 0) return <RejectionNotice rejectedSides={rejectedSides} />
   return (
-    <fieldset className={styles['list']}>
-      <legend>
-        <VisuallyHidden>{messages.object()}</VisuallyHidden>
-      </legend>
-      <Row
-        entry={{ title: messages.allOfThese(changedEntries.length) }}
-        checked={chosen === null}
-        onChoose={() => onChoose(null)}
-      />
-      {changedEntries.map(renderRow)}
-      {labelOnlyEntries.length > 0 && (
-        <details className={styles['labels']}>
-          <summary>{messages.labelOnly(labelOnlyEntries.length)}</summary>
-          {labelOnlyEntries.map(renderRow)}
-        </details>
-      )}
-    </fieldset>
+    <>
+      <div className={comparePaneStyles['summary']}>
+        <p data-testid="compare-summary">{describeChangedObjects(manifestChanges)}</p>
+        {shownEntries.some(isSecret) && (
+          <p className={comparePaneStyles['aside']}>{messages.secretsAreDecoded()}</p>
+        )}
+      </div>
+      <div className={comparePaneStyles['objects']}>
+        {entries.length > 0 && (
+          <ObjectList entries={entries} selectedKey={selectedEntry?.key ?? null} onSelect={setSelectedKey} />
+        )}
+        <DiffView
+          label={messages.manifests()}
+          scrollResetKey={`${from.title} ${to.title} ${selectedEntry?.key ?? ''}`}
+          texts={texts}
+        />
+      </div>
+    </>
   )
 }
 
-interface RowProps {
-  /** The row for all objects has only a title. */
-  readonly entry: Partial<ObjectEntry>
-  readonly checked: boolean
-  readonly onChoose: () => void
+function isSecret({ before, after }: ObjectEntry): boolean {
+  const newestObject = after ?? before
+  return newestObject?.kind === 'Secret'
 }
 
-function Row({ entry: { kind, title, words }, checked, onChoose }: RowProps): React.JSX.Element {
-  return (
-    <label className={styles['row']}>
-      <input type="radio" name="compare-object" checked={checked} onChange={onChoose} />
-      <span className={classNames(styles['sign'], kind && styles[kind])} aria-hidden="true">
-        {kind && signs[kind]}
-      </span>
-      <span className={styles['title']}>{title}</span>
-      {words && <span className={styles['note']}>{words}</span>}
-    </label>
-  )
-}
-
-/** Shows why each chart rejects the values. */
-function RejectionNotice({ ends }: { readonly ends: readonly RenderedSide[] }): React.JSX.Element {
+/** Shows why Helm rejects the values of each of these sides. */
+function RejectionNotice({
+  rejectedSides,
+}: {
+  readonly rejectedSides: readonly RenderedSide[]
+}): React.JSX.Element {
   return (
     <section className={comparePaneStyles['refused']} aria-label={messages.whyNoManifests()}>
-      {ends.map(({ title, view }) => (
+      {rejectedSides.map(({ title, view }) => (
         <div key={title}>
           <h2>{messages.helmRejects(title)}</h2>
           <p>{messages.nothingToCompare()}</p>
@@ -141,54 +114,114 @@ function RejectionNotice({ ends }: { readonly ends: readonly RenderedSide[] }): 
   )
 }
 
-/** Shows which objects differ, and how. */
-export function ManifestsDiff({ pair }: { readonly pair: RenderedSides }): React.JSX.Element {
-  const { from, to } = pair
-  const [selectedKey, setSelectedKey] = useState<string | null>(null)
-  const changes = useMemo(
-    () => compareManifests(from.view.manifests, to.view.manifests),
-    [from.view.manifests, to.view.manifests],
+interface ObjectListProps {
+  readonly entries: readonly ObjectEntry[]
+  /** Null selects all changed objects. */
+  readonly selectedKey: string | null
+  readonly onSelect: (key: string | null) => void
+}
+
+/**
+ * Lets the user select one changed object or all. Objects that differ only in the chart label are collapsed.
+ */
+function ObjectList({ entries, selectedKey, onSelect }: ObjectListProps): React.JSX.Element {
+  const changedEntries = entries.filter((entry) => !entry.isLabelOnly)
+  const relabelledEntries = entries.filter((entry) => entry.isLabelOnly)
+  const renderOption = (entry: ObjectEntry): React.JSX.Element => (
+    <ObjectOption
+      key={entry.key}
+      title={entry.title}
+      changeKind={entry.kind}
+      changeDescription={entry.words}
+      isSelected={entry.key === selectedKey}
+      onSelect={() => onSelect(entry.key)}
+    />
   )
-  const entries = useMemo(() => listObjectEntries(changes), [changes])
-  const selectedEntry = entries.find(({ key }) => key === selectedKey)
-  const shownEntries = useMemo(
-    () => (selectedEntry ? [selectedEntry] : entries.filter(({ isLabelOnly }) => !isLabelOnly)),
-    [selectedEntry, entries],
-  )
-  const texts = useMemo(() => buildManifestDiffTexts(shownEntries, pair), [shownEntries, pair])
-  const rejectedSides = [from, to].filter(({ view }) => view.helmRejections.length > 0)
-  if (rejectedSides.length > 0) return <RejectionNotice ends={rejectedSides} />
   return (
-    <>
-      <div className={comparePaneStyles['summary']}>
-        <p data-testid="compare-summary">{describeChangedObjects(changes)}</p>
-        {shownEntries.some(isSecret) && (
-          <p className={comparePaneStyles['aside']}>{messages.decodedSecrets()}</p>
-        )}
-      </div>
-      <div className={comparePaneStyles['objects']}>
-        {entries.length > 0 && (
-          <ObjectList entries={entries} chosen={selectedEntry?.key ?? null} onChoose={setSelectedKey} />
-        )}
-        <DiffView
-          label={messages.manifests()}
-          subject={`${from.title} ${to.title} ${selectedEntry?.key ?? ''}`}
-          texts={texts}
-        />
-      </div>
-    </>
+    <fieldset className={styles['list']}>
+      <legend>
+        <VisuallyHidden>{messages.objectListLabel()}</VisuallyHidden>
+      </legend>
+      <ObjectOption
+        title={messages.allChangedObjects(changedEntries.length)}
+        isSelected={selectedKey === null}
+        onSelect={() => onSelect(null)}
+      />
+      {changedEntries.map(renderOption)}
+      {relabelledEntries.length > 0 && (
+        <details className={styles['labels']}>
+          <summary>{messages.onlyChartLabelDiffers(relabelledEntries.length)}</summary>
+          {relabelledEntries.map(renderOption)}
+        </details>
+      )}
+    </fieldset>
   )
 }
 
-/** Compares the summaries of both sides. */
-export function ValuesDiff({ pair }: { readonly pair: RenderedSides }): React.JSX.Element {
-  const compared = useMemo(() => comparePair(pair), [pair])
+interface ObjectOptionProps {
+  readonly title: string
+  readonly changeKind?: keyof typeof signsByChangeKind
+  readonly changeDescription?: string
+  readonly isSelected: boolean
+  readonly onSelect: () => void
+}
+
+function ObjectOption({
+  title,
+  changeKind,
+  changeDescription,
+  isSelected,
+  onSelect,
+}: ObjectOptionProps): React.JSX.Element {
   return (
-    <div className={comparePaneStyles['message']} data-testid="compare-summary">
-      {compared.changes.length > 0 ? (
-        <SummaryChanges {...compared} />
-      ) : (
+    <label className={styles['row']}>
+      <input type="radio" name="compare-object" checked={isSelected} onChange={onSelect} />
+      <span className={classNames(styles['sign'], changeKind && styles[changeKind])} aria-hidden="true">
+        {changeKind && signsByChangeKind[changeKind]}
+      </span>
+      <span className={styles['title']}>{title}</span>
+      {changeDescription && <span className={styles['note']}>{changeDescription}</span>}
+    </label>
+  )
+}
+
+interface DiffViewProps {
+  /** The name for screen readers. */
+  readonly label: string
+  /** The view scrolls to the top when this key changes. */
+  readonly scrollResetKey: string
+  readonly texts: TextPair
+}
+
+/** Shows a plain line-by-line diff until the diff editor has loaded. Phones keep the plain one. */
+function DiffView({ label, scrollResetKey, texts }: DiffViewProps): React.JSX.Element {
+  const theme = useShownTheme()
+  if (texts.before === texts.after) {
+    return (
+      <div className={styles['same']}>
         <EmptyState title={messages.noDifferences()} />
+      </div>
+    )
+  }
+  const plainDiff = (
+    <div className={styles['plain']} data-testid="plain-diff">
+      <DiffLines label={label} before={texts.before} after={texts.after} />
+    </div>
+  )
+  return (
+    <div className={styles['frame']}>
+      {isNarrowScreen() ? (
+        plainDiff
+      ) : (
+        <Suspense fallback={plainDiff}>
+          <DiffPane
+            label={label}
+            subject={scrollResetKey}
+            before={texts.before}
+            after={texts.after}
+            theme={theme}
+          />
+        </Suspense>
       )}
     </div>
   )

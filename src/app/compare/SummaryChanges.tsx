@@ -7,6 +7,7 @@ import { DiffLines } from '../../ui/DiffLines.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { listChangedSecrets, compareSummaries, type RowChange } from '../../wizard/summary/differences.ts'
 import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wizard/summary/summarise.ts'
+import type { SummaryRow } from '../../wizard/summary/row.ts'
 import { buildFindingKey } from '../base/components/FindingCard.tsx'
 import { messages } from '../summary/messages.ts'
 import styles from '../summary/Summary.module.css'
@@ -23,17 +24,25 @@ import type { RenderedSides, RenderedSide } from './render-sides.ts'
 // Compares two configurations by their summaries, which describe each group of settings in one row of plain
 // words.
 
-interface Side extends RenderedSide {
+interface SummarisedSide extends RenderedSide {
   readonly summary: ConfigSummary
 }
 
 interface SummaryComparison {
-  readonly from: Side
-  readonly to: Side
+  readonly from: SummarisedSide
+  readonly to: SummarisedSide
   readonly changes: readonly RowChange[]
 }
 
-function summariseSide(side: RenderedSide): Side {
+/** Summarises both sides and lists the rows that differ, followed by the secrets that differ. */
+export function comparePair(sides: RenderedSides): SummaryComparison {
+  const from = addSummary(sides.from)
+  const to = addSummary(sides.to)
+  const secretChanges = listChangedSecrets(from.view.minimalOverrides, to.view.minimalOverrides)
+  return { from, to, changes: [...compareSummaries(from.summary, to.summary), ...secretChanges] }
+}
+
+function addSummary(side: RenderedSide): SummarisedSide {
   const summary = summariseConfig(side.config, {
     getCatalog: () => side.chart.catalog,
     // A chart from a package renders asynchronously in a worker, so its current manifests are used instead.
@@ -43,98 +52,28 @@ function summariseSide(side: RenderedSide): Side {
   return { ...side, summary }
 }
 
-export function comparePair(pair: RenderedSides): SummaryComparison {
-  const [from, to] = [summariseSide(pair.from), summariseSide(pair.to)]
-  // `minimal` has the values that differ from the chart defaults.
-  const secrets = listChangedSecrets(from.view.minimalOverrides, to.view.minimalOverrides)
-  return { from, to, changes: [...compareSummaries(from.summary, to.summary), ...secrets] }
-}
-
-const listResourceNeeds = ({ view, summary }: Side): readonly string[] => [
-  messages.nodes(computeFootprint(view.manifests, view.effective).nodes),
-  ...formatTotalFootprint(view, summary.count),
-]
-
-const formatFiguresNotShared = (figures: readonly string[], otherFigures: readonly string[]): string =>
-  figures.filter((figure) => !otherFigures.includes(figure)).join(' · ')
-
-/** Returns a text such as `It needs 5 nodes instead of 3 nodes. No new warnings.` */
-function describeConsequences({ from, to }: SummaryComparison): string {
-  const earlierFindingKeys = new Set(listActionableFindings(from.view).map(buildFindingKey))
-  const titles = listActionableFindings(to.view)
-    .filter((finding) => finding.severity !== 'info' && !earlierFindingKeys.has(buildFindingKey(finding)))
-    .map(({ title }) => title)
-  const findings =
-    titles.length > 0 ? messages.newFindings([...new Set(titles)].join('; ')) : messages.noNewWarnings()
-  const [before, after] = [listResourceNeeds(from), listResourceNeeds(to)]
-  const newNeeds = formatFiguresNotShared(after, before)
-  if (before.length !== after.length || newNeeds === '') return findings
-  const oldNeeds = formatFiguresNotShared(before, after)
-  return `${messages.needs(newNeeds, oldNeeds)} ${findings}`
-}
-
-const formatChangeLine = ({ before, after }: RowChange): string =>
-  `${after.title}: ${before.valueText} → ${after.valueText}`
-
-const hasTwoCharts = ({ from, to }: RenderedSides): boolean => from.config.chart !== to.config.chart
-
 /**
- * The diff of the values. Both sides have the same order of keys, so that only values differ. Two chart
- * versions are compared with their defaults included.
+ * Shows the rows that differ and their consequences. The diff of the values and the unchanged rows are
+ * collapsed below.
  */
-function ChangedLines(pair: SummaryComparison): React.JSX.Element {
-  const formatValues = ({ view, summary }: Side): string =>
-    dumpValuesYaml(pair.to.chart.catalog, hasTwoCharts(pair) ? redact(view.effective).values : summary.values)
-  return (
-    <div className={styles['inset']}>
-      <DiffLines
-        label={messages.changedLines()}
-        before={formatValues(pair.from)}
-        after={formatValues(pair.to)}
-      />
-    </div>
-  )
-}
-
-/** The differences of two summaries, with the changed lines and the unchanged rows in folds. */
-export function SummaryChanges(compared: SummaryComparison): React.JSX.Element {
-  const { from, to, changes } = compared
-  const columns = [
-    { id: 'before', title: from.title },
-    { id: 'after', title: to.title },
-  ]
-  const changedIds = new Set(changes.map(({ after }) => after.id))
-  const unchangedRows = groupSummaryRows(to.summary).flatMap(({ rows }) =>
-    rows.filter(({ id }) => !changedIds.has(id)),
-  )
+export function SummaryChanges(comparison: SummaryComparison): React.JSX.Element {
+  const { from, to, changes } = comparison
+  const changedRowIds = new Set(changes.map(({ after }) => after.id))
+  const allRows = groupSummaryRows(to.summary).flatMap(({ rows }) => rows)
+  const unchangedRows = allRows.filter(({ id }) => !changedRowIds.has(id))
+  const changeLines = [`${from.title} → ${to.title}:`, ...changes.map(formatChangeLine)]
   return (
     <div className={styles['differences']}>
-      <PartsTable caption={messages.changes()} part={messages.setting()} columns={columns}>
-        {changes.map(({ before, after }) => (
-          <PartsRow
-            key={after.id}
-            id={after.id}
-            columns={columns}
-            title={
-              <Button variant="link" onClick={() => openSummaryRowControl(after)}>
-                {after.title}
-              </Button>
-            }
-            note={before.secondaryText === after.secondaryText && after.secondaryText}
-            cells={{ before: renderCell(before, after), after: renderCell(after, before) }}
-          />
-        ))}
-      </PartsTable>
+      <ChangedRowsTable {...comparison} />
       <p className={styles['remarks']}>
-        {describeConsequences(compared)}{' '}
-        <CopySummary
-          summary={to.summary}
-          remarks={[`${from.title} → ${to.title}:`, ...changes.map(formatChangeLine)]}
-        />
+        {describeConsequences(comparison)} <CopySummary summary={to.summary} remarks={changeLines} />
       </p>
       <Panel>
-        <ClosedFold title={messages.changedLines()} value={hasTwoCharts(compared) && messages.withDefaults()}>
-          <ChangedLines {...compared} />
+        <ClosedFold
+          title={messages.changedLines()}
+          value={haveDifferentCharts(comparison) && messages.withDefaults()}
+        >
+          <ValuesLineDiff {...comparison} />
         </ClosedFold>
         <ClosedFold title={messages.same()} value={unchangedRows.length}>
           <SummaryRows rows={unchangedRows} />
@@ -144,7 +83,94 @@ export function SummaryChanges(compared: SummaryComparison): React.JSX.Element {
   )
 }
 
-/** A note that both sides share is shown once, below the title. */
-const renderCell = (row: RowChange['after'], other: RowChange['after']): React.JSX.Element => (
-  <SummaryRowValue row={row.secondaryText === other.secondaryText ? { ...row, secondaryText: '' } : row} />
-)
+function formatChangeLine({ before, after }: RowChange): string {
+  return `${after.title}: ${before.valueText} → ${after.valueText}`
+}
+
+function haveDifferentCharts({ from, to }: RenderedSides): boolean {
+  return from.config.chart !== to.config.chart
+}
+
+function ChangedRowsTable({ from, to, changes }: SummaryComparison): React.JSX.Element {
+  const columns = [
+    { id: 'before', title: from.title },
+    { id: 'after', title: to.title },
+  ]
+  return (
+    <PartsTable caption={messages.changes()} part={messages.setting()} columns={columns}>
+      {changes.map(({ before, after }) => {
+        // A secondary text that both sides share is shown once below the title, and not in each cell.
+        const isSecondaryTextShared = before.secondaryText === after.secondaryText
+        const renderCell = (row: SummaryRow): React.JSX.Element => (
+          <SummaryRowValue row={isSecondaryTextShared ? { ...row, secondaryText: '' } : row} />
+        )
+        return (
+          <PartsRow
+            key={after.id}
+            id={after.id}
+            columns={columns}
+            title={
+              <Button variant="link" onClick={() => openSummaryRowControl(after)}>
+                {after.title}
+              </Button>
+            }
+            note={isSecondaryTextShared ? after.secondaryText : null}
+            cells={{ before: renderCell(before), after: renderCell(after) }}
+          />
+        )
+      })}
+    </PartsTable>
+  )
+}
+
+/** Shows the diff of the values. Two chart versions are compared with their defaults included. */
+function ValuesLineDiff(comparison: SummaryComparison): React.JSX.Element {
+  const { from, to } = comparison
+  const formatValues = ({ view, summary }: SummarisedSide): string => {
+    const values = haveDifferentCharts(comparison) ? redact(view.effective).values : summary.values
+    // Both sides get the key order of the same catalog, so that only their values differ.
+    return dumpValuesYaml(to.chart.catalog, values)
+  }
+  return (
+    <div className={styles['inset']}>
+      <DiffLines label={messages.changedLines()} before={formatValues(from)} after={formatValues(to)} />
+    </div>
+  )
+}
+
+/** Returns a text such as `It needs 5 nodes instead of 3 nodes. No new warnings.` */
+function describeConsequences(comparison: SummaryComparison): string {
+  const findingsSentence = describeNewFindings(comparison)
+  const needsSentence = describeChangedNeeds(comparison)
+  return needsSentence === null ? findingsSentence : `${needsSentence} ${findingsSentence}`
+}
+
+/** Names the errors and warnings that only the `to` side has. */
+function describeNewFindings({ from, to }: SummaryComparison): string {
+  const oldFindingKeys = new Set(listActionableFindings(from.view).map(buildFindingKey))
+  const newFindings = listActionableFindings(to.view).filter(
+    (finding) => finding.severity !== 'info' && !oldFindingKeys.has(buildFindingKey(finding)),
+  )
+  if (newFindings.length === 0) return messages.noNewWarnings()
+  const uniqueTitles = new Set(newFindings.map(({ title }) => title))
+  return messages.newFindings([...uniqueTitles].join('; '))
+}
+
+/** Names the resource needs that differ. Returns null if none do, or if they cannot be compared. */
+function describeChangedNeeds({ from, to }: SummaryComparison): string | null {
+  const oldNeeds = listResourceNeeds(from)
+  const newNeeds = listResourceNeeds(to)
+  // One list can be shorter, such as that of a side without manifests. Its needs are then incomplete.
+  const areComparable = oldNeeds.length === newNeeds.length
+  const addedNeeds = newNeeds.filter((need) => !oldNeeds.includes(need))
+  if (!areComparable || addedNeeds.length === 0) return null
+  const removedNeeds = oldNeeds.filter((need) => !newNeeds.includes(need))
+  return messages.needs(addedNeeds.join(' · '), removedNeeds.join(' · '))
+}
+
+/** Returns texts such as `3 nodes` and `7 pods`. */
+function listResourceNeeds({ view, summary }: SummarisedSide): readonly string[] {
+  const nodeCount = computeFootprint(view.manifests, view.effective).nodes
+  const virtualClusterCount = summary.count
+  return [messages.nodes(nodeCount), ...formatTotalFootprint(view, virtualClusterCount)]
+}

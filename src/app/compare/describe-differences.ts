@@ -12,127 +12,126 @@ import { decodeSecretManifest } from './decode-secret.ts'
 // Describes how the Kubernetes objects of two configurations differ, for the tab "Compare": as one sentence,
 // as a list, and as two texts for a diff.
 
-/**
- * Summarises changed objects in one sentence and counts those that differ only in the chart label separately.
- */
-export function describeChangedObjects(changes: ManifestChanges): string {
-  const labelOnlyCount = changes.changed.filter(({ isLabelOnly }) => isLabelOnly).length
-  const words = countObjectChanges({
-    ...changes,
-    changed: changes.changed.filter(({ isLabelOnly }) => !isLabelOnly),
-  })
-  const sentence = `${words.charAt(0).toUpperCase()}${words.slice(1)}.`
-  return labelOnlyCount === 0
-    ? sentence
-    : `${sentence} ${t`${labelOnlyCount} more differ only in the chart label.`}`
-}
-
-/** An object that differs, as a list entry. */
+/** An object that differs, as an entry of the list. */
 export interface ObjectEntry {
   readonly key: string
   readonly kind: 'added' | 'removed' | 'changed' | 'replaced'
-  /** `StatefulSet my-vcluster` */
+  /** For example `StatefulSet my-vcluster`. */
   readonly title: string
-  /** A short description of the change, such as `2 fields`. */
+  /** For example `2 fields`. */
   readonly words: string
   readonly before: ObjectRef | null
   readonly after: ObjectRef | null
-  /** Only the label with the chart version differs. */
   readonly isLabelOnly: boolean
-}
-
-const formatObjectTitle = ({ kind, name }: ObjectRef): string => `${kind} ${name}`
-const buildObjectKey = ({ kind, namespace, name }: ObjectRef): string =>
-  JSON.stringify([kind, namespace, name])
-
-function describeObjectChange({
-  before,
-  changes,
-  replaced,
-  rejectedFields,
-  isLabelOnly,
-}: ObjectChange): string {
-  if (replaced === 'refused')
-    return t`Kubernetes rejects changes to ${rejectedFields.map(({ path }) => path.join('.')).join(', ')}`
-  if (replaced) return t`replaces ${formatObjectTitle(before)}`
-  if (isLabelOnly) return t`chart label`
-  return changes.length === 1 ? t`1 field` : t`${changes.length} fields`
-}
-
-/** Lists changed objects in chart order, then added and removed ones. */
-export function listObjectEntries({ added, removed, changed }: ManifestChanges): readonly ObjectEntry[] {
-  return [
-    ...changed.map((change) => ({
-      key: buildObjectKey(change.after),
-      kind: change.replaced ? ('replaced' as const) : ('changed' as const),
-      title: formatObjectTitle(change.after),
-      words: describeObjectChange(change),
-      before: change.before,
-      after: change.after,
-      isLabelOnly: change.isLabelOnly,
-    })),
-    ...added.map((ref) => buildEntry(ref, 'added')),
-    ...removed.map((ref) => buildEntry(ref, 'removed')),
-  ]
-}
-
-const buildEntry = (ref: ObjectRef, kind: 'added' | 'removed'): ObjectEntry => ({
-  key: buildObjectKey(ref),
-  kind,
-  title: formatObjectTitle(ref),
-  words: kind === 'added' ? t`added` : t`removed`,
-  before: kind === 'removed' ? ref : null,
-  after: kind === 'added' ? ref : null,
-  isLabelOnly: false,
-})
-
-/** Returns the name as a string: YAML may have parsed it as a number or boolean. */
-const toNameString = (value: Json | undefined): string | null =>
-  typeof value === 'object' || value === undefined ? null : `${value}`
-
-function isManifestOfObject({ object }: Manifest, { kind, namespace, name }: ObjectRef): boolean {
-  if (object?.['kind'] !== kind) return false
-  return (
-    (toNameString(getAtPath(object, ['metadata', 'name'])) ?? '') === name &&
-    toNameString(getAtPath(object, ['metadata', 'namespace'])) === namespace
-  )
-}
-
-/**
- * Joins the given objects into one text, in that order. A null stands for an object that only the other side
- * has.
- */
-function formatManifests(manifests: readonly Manifest[], refs: readonly (ObjectRef | null)[]): string {
-  const selectedManifests: Manifest[] = []
-  for (const ref of refs) {
-    const manifest = ref && manifests.find((candidate) => isManifestOfObject(candidate, ref))
-    if (manifest) selectedManifests.push(decodeSecretManifest(manifest))
-  }
-  return dumpManifests(selectedManifests)
-}
-
-/**
- * Returns the manifests of both sides as one text each. Objects that exist on only one side are omitted from
- * the other.
- */
-export function buildManifestDiffTexts(
-  entries: readonly ObjectEntry[],
-  { from, to }: RenderedSides,
-): TextPair {
-  return {
-    before: formatManifests(
-      from.view.manifests,
-      entries.map(({ before }) => before),
-    ),
-    after: formatManifests(
-      to.view.manifests,
-      entries.map(({ after }) => after),
-    ),
-  }
 }
 
 /** Two texts for a line-by-line comparison. */
 export interface TextPair {
   readonly before: string
   readonly after: string
+}
+
+/**
+ * Says how many objects differ. Those that differ only in the label with the chart version are counted in a
+ * second sentence.
+ */
+export function describeChangedObjects(manifestChanges: ManifestChanges): string {
+  const substantialChanges = manifestChanges.changed.filter((change) => !change.isLabelOnly)
+  const relabelledCount = manifestChanges.changed.length - substantialChanges.length
+  const countsPhrase = countObjectChanges({ ...manifestChanges, changed: substantialChanges })
+  const sentence = `${countsPhrase.charAt(0).toUpperCase()}${countsPhrase.slice(1)}.`
+  if (relabelledCount === 0) return sentence
+  return `${sentence} ${t`${relabelledCount} more differ only in the chart label.`}`
+}
+
+/** Lists changed objects in chart order, then added and removed ones. */
+export function listObjectEntries({ added, removed, changed }: ManifestChanges): readonly ObjectEntry[] {
+  return [
+    ...changed.map(buildChangedEntry),
+    ...added.map((ref) => buildOneSidedEntry(ref, 'added')),
+    ...removed.map((ref) => buildOneSidedEntry(ref, 'removed')),
+  ]
+}
+
+function buildChangedEntry(change: ObjectChange): ObjectEntry {
+  return {
+    key: buildObjectKey(change.after),
+    kind: change.replaced ? 'replaced' : 'changed',
+    title: formatObjectTitle(change.after),
+    words: describeObjectChange(change),
+    before: change.before,
+    after: change.after,
+    isLabelOnly: change.isLabelOnly,
+  }
+}
+
+function buildOneSidedEntry(ref: ObjectRef, changeKind: 'added' | 'removed'): ObjectEntry {
+  const isAdded = changeKind === 'added'
+  return {
+    key: buildObjectKey(ref),
+    kind: changeKind,
+    title: formatObjectTitle(ref),
+    words: isAdded ? t`added` : t`removed`,
+    before: isAdded ? null : ref,
+    after: isAdded ? ref : null,
+    isLabelOnly: false,
+  }
+}
+
+function buildObjectKey({ kind, namespace, name }: ObjectRef): string {
+  return JSON.stringify([kind, namespace, name])
+}
+
+function formatObjectTitle({ kind, name }: ObjectRef): string {
+  return `${kind} ${name}`
+}
+
+function describeObjectChange(change: ObjectChange): string {
+  const isRejectedByKubernetes = change.replaced === 'refused'
+  if (isRejectedByKubernetes) {
+    const rejectedPaths = change.rejectedFields.map(({ path }) => path.join('.'))
+    return t`Kubernetes rejects changes to ${rejectedPaths.join(', ')}`
+  }
+  if (change.replaced) return t`replaces ${formatObjectTitle(change.before)}`
+  if (change.isLabelOnly) return t`chart label`
+  const changedFieldCount = change.changes.length
+  return changedFieldCount === 1 ? t`1 field` : t`${changedFieldCount} fields`
+}
+
+/**
+ * Returns the manifests of the entries as one YAML text for each side. An object that exists on only one side
+ * is omitted from the other.
+ */
+export function buildManifestDiffTexts(
+  entries: readonly ObjectEntry[],
+  { from, to }: RenderedSides,
+): TextPair {
+  const oldRefs = entries.map(({ before }) => before).filter((ref) => ref !== null)
+  const newRefs = entries.map(({ after }) => after).filter((ref) => ref !== null)
+  return {
+    before: formatManifests(from.view.manifests, oldRefs),
+    after: formatManifests(to.view.manifests, newRefs),
+  }
+}
+
+/** Joins the manifests of the referenced objects into one text, in the order of the references. */
+function formatManifests(manifests: readonly Manifest[], refs: readonly ObjectRef[]): string {
+  const selectedManifests: Manifest[] = []
+  for (const ref of refs) {
+    const manifest = manifests.find((candidate) => isManifestOfObject(candidate, ref))
+    if (manifest) selectedManifests.push(decodeSecretManifest(manifest))
+  }
+  return dumpManifests(selectedManifests)
+}
+
+function isManifestOfObject({ object }: Manifest, ref: ObjectRef): boolean {
+  if (object?.['kind'] !== ref.kind) return false
+  const name = toNameString(getAtPath(object, ['metadata', 'name'])) ?? ''
+  const namespace = toNameString(getAtPath(object, ['metadata', 'namespace']))
+  return name === ref.name && namespace === ref.namespace
+}
+
+/** Returns the name as a string: YAML may have parsed it as a number or boolean. */
+function toNameString(value: Json | undefined): string | null {
+  return typeof value === 'object' || value === undefined ? null : `${value}`
 }

@@ -1,33 +1,37 @@
 import { t } from '../../i18n/index.ts'
 
+// The texts of the tab "Compare", which compares the current values or manifests with a baseline.
+
 export const messages = {
   compareWith: () => t`Compare with`,
-  yours: () => t`Your version`,
-  link: () => t`Shared version`,
-  chartDefaults: () => t`Chart defaults`,
-  runs: (chart: string) => t`Running cluster (${chart})`,
-  chart: (minor: string) => t`Chart ${minor}`,
+  baselines: {
+    ownDraft: () => t`Your version`,
+    sharedLink: () => t`Shared version`,
+    chartDefaults: () => t`Chart defaults`,
+    runningRelease: (chartMinor: string) => t`Running cluster (${chartMinor})`,
+    otherChart: (chartMinor: string) => t`Chart ${chartMinor}`,
+  },
 
-  part: () => t`Part`,
+  comparedPartLabel: () => t`Part`,
   values: () => t`Values`,
   manifests: () => t`Manifests`,
-  /** The marks are replaced by the titles of both sides. */
+  /** The `<from>` and `<to>` tags are replaced by the titles of the two sides. */
   direction: () => t`From <from>one</from> to <to>the other</to>`,
-  swap: () => t`Swap`,
+  swapSides: () => t`Swap`,
 
-  loading: () => t`Loading the chart…`,
-  unknownChart: (chart: string) => t`Chart ${chart} is not supported`,
-  chooseAnother: () => t`Choose another version to compare with.`,
-  unreachableChart: (chart: string) => t`Could not load chart ${chart}`,
+  loadingChart: () => t`Loading the chart…`,
+  unsupportedChart: (chartMinor: string) => t`Chart ${chartMinor} is not supported`,
+  chooseAnotherVersion: () => t`Choose another version to compare with.`,
+  unreachableChart: (chartMinor: string) => t`Could not load chart ${chartMinor}`,
 
   noDifferences: () => t`No differences`,
-  decodedSecrets: () => t`Secrets are shown decoded.`,
+  secretsAreDecoded: () => t`Secrets are shown decoded.`,
 
-  object: () => t`Object`,
-  allOfThese: (count: number) => t`All changed objects (${count})`,
-  labelOnly: (count: number) => t`Only the chart label differs (${count})`,
+  objectListLabel: () => t`Object`,
+  allChangedObjects: (count: number) => t`All changed objects (${count})`,
+  onlyChartLabelDiffers: (count: number) => t`Only the chart label differs (${count})`,
 
   whyNoManifests: () => t`Why there are no manifests`,
-  helmRejects: (title: string) => t`Helm would reject ${title}`,
+  helmRejects: (sideTitle: string) => t`Helm would reject ${sideTitle}`,
   nothingToCompare: () => t`Without manifests, there is nothing to compare.`,
 }

@@ -1,226 +1,190 @@
-import { memo, useEffect, useMemo, useRef, useState } from 'react'
+import { memo, useMemo, useState } from 'react'
 import {
   switchToWorstPlacement,
   type Failure,
   listFailedNodes,
   type PlannedInstallation,
-  type WorstCaseVerdict,
   judgeWorstCaseSurvival,
 } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { describeUnmetFailures, findUnmetFailures } from '../../wizard/steps/high-availability/failures.ts'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
-import { whatIfAddress, openWhatIf } from '../base/state/what-if.ts'
-import styles from './Diagram.module.css'
-import { listFootprintFigures } from './figures.ts'
+import { openWhatIf } from '../base/state/what-if.ts'
 import { isValuesFileFaulty } from './file-problem.ts'
 import { chooseDiagramHeadline, isUnableToRun, describeNodeFailure } from './headline.ts'
-import { consumeFocusReturn, useFailure, useCurrentView, useInstallation } from './installation.ts'
+import { usePlannedInstallation, useSimulatedFailure } from './installation.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
 import { messages } from './messages.ts'
 import { DiagramFrame } from './Picture.tsx'
+import { PodDiagramFooter, type WorstPlacement } from './PodDiagramFooter.tsx'
 import { PodGrid } from './PodGrid.tsx'
-import { formatDiskSizes, selectFootprint } from './volume-sizes.ts'
-import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { formatVolumeSizesByWorkload, selectResourceFootprint } from './volume-sizes.ts'
+import { useCurrentPageId, useFocusAfterWhatIfCloses } from './what-if-navigation.ts'
 
 // The diagram above the values file. It draws the pods on the host's nodes in the worst placement that their
-// scheduling rules allow, says which failures the API and DNS survive, and shows the resource footprint.
-// Clicking a node simulates its failure. An "installation" is the planned pods together with the host's
-// nodes.
+// scheduling rules allow, and says which failures the API and DNS survive. Clicking a node simulates its
+// failure.
 
-const FootprintDialog = createLazyComponent(() => import('./FootprintDialog.tsx'), { fallback: null })
-
-const selectMachines = createDeepEqualSelector(({ config }) => planMachines(config))
-/** Deferred like the pods, so that the headline always describes the pods that are shown. */
+const selectMachinePlan = createDeepEqualSelector(({ config }) => planMachines(config))
 const selectReadiness = createDeepEqualSelector(({ view, config }) => assessReadiness(view, config))
 
-/** Without a host cluster, it draws machines instead of pods. */
+/** Draws pods on nodes, or machines if the virtual cluster has no host cluster. */
 export default function Diagram(): React.JSX.Element {
-  const machines = useDeferredSelector(selectMachines)
+  // All inputs are deferred alike, so that the headline always describes the pods that are shown.
+  const machinePlan = useDeferredSelector(selectMachinePlan)
   const readiness = useDeferredSelector(selectReadiness)
-  const isFileFaulty = useDeferredSelector(isValuesFileFaulty)
-  const installation = useInstallation()
-  const footprint = useDeferredSelector(selectFootprint)
-  return machines ? (
-    <MachinesDiagram {...{ machines, readiness, isFileFaulty }} />
-  ) : (
-    <PodDiagram {...{ installation, footprint, readiness, isFileFaulty }} />
+  const hasValuesError = useDeferredSelector(isValuesFileFaulty)
+  const installation = usePlannedInstallation()
+  const footprint = useDeferredSelector(selectResourceFootprint)
+  if (machinePlan)
+    return <MachinesDiagram machinePlan={machinePlan} readiness={readiness} hasValuesError={hasValuesError} />
+  return (
+    <PodDiagram
+      installation={installation}
+      footprint={footprint}
+      readiness={readiness}
+      hasValuesError={hasValuesError}
+    />
   )
 }
 
 interface PodDiagramProps {
-  readonly readiness: Readiness
-  readonly isFileFaulty: boolean
+  /** The planned pods and their nodes; null while the chart is loading, and if Helm rejects the values. */
   readonly installation: PlannedInstallation | null
+  /** The CPU, memory and storage that the pods request. */
   readonly footprint: Footprint
+  readonly readiness: Readiness
+  readonly hasValuesError: boolean
 }
 
-/** Memoised because most edits do not change the diagram. */
+/** This is memoised because most edits do not change the diagram. */
 const PodDiagram = memo(function PodDiagram({
-  readiness,
-  isFileFaulty,
   installation,
   footprint,
+  readiness,
+  hasValuesError,
 }: PodDiagramProps): React.JSX.Element {
-  const lastWorking = useLastWorking(isFileFaulty ? null : installation, footprint)
-  const shownInstallation = lastWorking?.installation ?? installation
-  const worstPlacement = useMemo(
-    () =>
-      shownInstallation && {
-        installation: switchToWorstPlacement(shownInstallation),
-        verdict: judgeWorstCaseSurvival(shownInstallation),
-      },
-    [shownInstallation],
-  )
-  // The simulated failure decides the headline. Only failures of nodes are shown here.
-  const [simulatedFailure, setFailure] = useFailure(installation)
-  const [isZoneDown, setZoneDown] = useState(false)
+  // While the values have an error, the last ones that worked stay on the screen.
+  const lastWorkingPlan = useLastWorkingPlan(hasValuesError ? null : installation, footprint)
+  const drawnPlacement = useWorstPlacement(lastWorkingPlan?.installation ?? installation)
+  const drawnFootprint = lastWorkingPlan?.footprint ?? footprint
+
   const canSimulate = installation !== null && !isUnableToRun(readiness)
-  const failure = canSimulate && simulatedFailure && 'nodes' in simulatedFailure ? simulatedFailure : null
-  const failureEffect = worstPlacement && failure && describeNodeFailure(worstPlacement.installation, failure)
-  const headline =
-    failureEffect ??
-    (worstPlacement && installation ? chooseDiagramHeadline(readiness, worstPlacement.verdict) : readiness)
-  // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores the
-  // whole zone.
-  const onClickNode = (next: Failure | null): void => {
-    const isRestored = isZoneDown && failure && next && listFailedNodes(next).length < failure.nodes.length
-    setFailure(isRestored ? null : next)
-    if (isRestored || !next || !failure) setZoneDown(false)
-  }
-  const onClickZone = (next: Failure): void => {
-    setFailure(next)
-    setZoneDown(true)
-  }
-  const caption =
-    canSimulate && worstPlacement ? describeWeakness(worstPlacement.installation, worstPlacement.verdict) : ''
-  function renderFooter(): React.ReactNode {
-    if (isFileFaulty) return lastWorking && <span>{messages.lastWorking()}</span>
-    if (caption !== '') return <span>{caption}</span>
-    if (!installation) return null
-    return (
-      <FootprintFigures
-        footprint={footprint}
-        hint={canSimulate && <FailureHint installation={installation} onFailure={onClickZone} />}
-      />
-    )
-  }
+  const simulation = useNodeFailureSimulation(installation)
+  const failure = canSimulate ? simulation.failure : null
+  const failureTexts =
+    drawnPlacement && failure ? describeNodeFailure(drawnPlacement.installation, failure) : null
+  const headlineWithoutFailure =
+    drawnPlacement && installation ? chooseDiagramHeadline(readiness, drawnPlacement.verdict) : readiness
+
+  const footer = hasValuesError ? (
+    lastWorkingPlan && <span>{messages.showsLastWorkingFile()}</span>
+  ) : (
+    <PodDiagramFooter
+      installation={installation}
+      worstPlacement={drawnPlacement}
+      footprint={footprint}
+      canSimulate={canSimulate}
+      onZoneFailure={simulation.failZone}
+    />
+  )
   return (
     <DiagramFrame
-      headline={headline}
-      action={worstPlacement && <WhatIfLink onOpen={() => setFailure(null)} />}
-      isStale={isFileFaulty || !installation}
+      headline={failureTexts ?? headlineWithoutFailure}
+      headlineButton={drawnPlacement && <WhatIfButton clearFailure={simulation.clearFailure} />}
+      isStale={hasValuesError || !installation}
       isBusy={readiness.state === 'loading'}
-      failureEffect={failureEffect?.detail ?? ''}
-      footer={renderFooter()}
+      failureDetail={failureTexts?.detail ?? ''}
+      footer={footer}
     >
-      {worstPlacement && (
+      {drawnPlacement && (
         <PodGrid
-          installation={worstPlacement.installation}
+          installation={drawnPlacement.installation}
           failure={failure}
-          onFailure={canSimulate ? onClickNode : undefined}
-          volumeSizes={formatDiskSizes(lastWorking?.footprint ?? footprint)}
-          crowdedPodNames={worstPlacement.verdict.crowdedPodNames}
+          onSelectFailure={canSimulate ? simulation.changeFailedNodes : undefined}
+          volumeSizesByWorkload={formatVolumeSizesByWorkload(drawnFootprint)}
+          crowdedPodNames={drawnPlacement.verdict.crowdedPodNames}
         />
       )}
     </DiagramFrame>
   )
 })
 
-/**
- * Remembers the last working installation and its footprint. They stay on the screen while the values file is
- * faulty.
- */
-function useLastWorking(
+interface WorkingPlan {
+  readonly installation: PlannedInstallation
+  readonly footprint: Footprint
+}
+
+/** Remembers the last installation that was not null, together with its footprint. */
+function useLastWorkingPlan(
   installation: PlannedInstallation | null,
   footprint: Footprint,
-): { readonly installation: PlannedInstallation; readonly footprint: Footprint } | null {
-  const [lastWorking, setLastWorking] = useState(installation && { installation, footprint })
-  const hasChanged = installation !== lastWorking?.installation || footprint !== lastWorking.footprint
-  if (installation && hasChanged) setLastWorking({ installation, footprint })
-  return lastWorking
+): WorkingPlan | null {
+  const [lastPlan, setLastPlan] = useState(installation && { installation, footprint })
+  const hasChanged = installation !== lastPlan?.installation || footprint !== lastPlan.footprint
+  if (installation && hasChanged) setLastPlan({ installation, footprint })
+  return lastPlan
 }
 
-/**
- * Returns a caption if the pods survive fewer failures than their number of replicas suggests; otherwise an
- * empty string.
- */
-function describeWeakness(installation: PlannedInstallation, verdict: WorstCaseVerdict): string {
-  const unmetFailures = verdict.tone === 'error' ? null : findUnmetFailures(installation)
-  if (unmetFailures !== null) return messages.unmetFailuresCaption(describeUnmetFailures(unmetFailures))
-  return verdict.crowdedPodNames.length > 0 ? messages.worstPlacementCaption() : ''
+function useWorstPlacement(installation: PlannedInstallation | null): WorstPlacement | null {
+  return useMemo(() => {
+    if (!installation) return null
+    return {
+      installation: switchToWorstPlacement(installation),
+      verdict: judgeWorstCaseSurvival(installation),
+    }
+  }, [installation])
 }
 
-interface FailureHintProps {
-  readonly installation: PlannedInstallation
-  readonly onFailure: (failure: Failure) => void
+interface NodeFailureSimulation {
+  /** The failed nodes. Other kinds of failure, which the "What if" page offers, count as none. */
+  readonly failure: Failure | null
+  readonly changeFailedNodes: (newFailure: Failure | null) => void
+  readonly failZone: (zoneFailure: Failure) => void
+  readonly clearFailure: () => void
 }
 
-function FailureHint({ installation: { nodes, zones }, onFailure }: FailureHintProps): React.ReactNode {
-  if (zones.length < 2) return messages.clickNode()
-  const fail = (zone: string): void =>
-    onFailure({ nodes: nodes.filter((node) => node.zone === zone).map(({ name }) => name) })
-  // The label ends in a non-breaking space. A button shows only the end of its zone's name: `1a` for
-  // `eu-west-1a`.
-  return (
-    <>
-      {`${messages.clickZone()}\u00a0`}
-      {zones.map(({ name }) => (
-        <Button key={name} variant="link" aria-label={messages.failZone(name)} onClick={() => fail(name)}>
-          {name.split('-').at(-1)}
-        </Button>
-      ))}
-    </>
-  )
+function useNodeFailureSimulation(installation: PlannedInstallation | null): NodeFailureSimulation {
+  const { failure: anyFailure, selectFailure } = useSimulatedFailure(installation)
+  const [isZoneDown, setZoneDown] = useState(false)
+  const failure = anyFailure && 'nodes' in anyFailure ? anyFailure : null
+
+  const changeFailedNodes = (newFailure: Failure | null): void => {
+    const isStartOrEndOfFailure = !failure || !newFailure
+    if (isStartOrEndOfFailure) {
+      selectFailure(newFailure)
+      setZoneDown(false)
+      return
+    }
+    // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores the
+    // whole zone.
+    const isNodeRestored = listFailedNodes(newFailure).length < failure.nodes.length
+    if (isZoneDown && isNodeRestored) {
+      selectFailure(null)
+      setZoneDown(false)
+      return
+    }
+    selectFailure(newFailure)
+  }
+  const failZone = (zoneFailure: Failure): void => {
+    selectFailure(zoneFailure)
+    setZoneDown(true)
+  }
+  return { failure, changeFailedNodes, failZone, clearFailure: () => selectFailure(null) }
 }
 
-function WhatIfLink({ onOpen }: { readonly onOpen: () => void }): React.JSX.Element {
-  const currentView = useCurrentView()
-  const button = useRef<HTMLButtonElement>(null)
-  useEffect(() => {
-    if (currentView !== whatIfAddress && consumeFocusReturn()) button.current?.focus()
-  }, [currentView])
-  const onClick = (): void => {
-    // Clear the simulated failure, or the "What if" view would show a node that was clicked on another step.
-    onOpen()
-    openWhatIf(currentView)
+/** Opens the "What if" page, which simulates more kinds of failure. */
+function WhatIfButton({ clearFailure }: Pick<NodeFailureSimulation, 'clearFailure'>): React.JSX.Element {
+  const currentPageId = useCurrentPageId()
+  const buttonRef = useFocusAfterWhatIfCloses(currentPageId)
+  const openPage = (): void => {
+    // Otherwise the page would show a node that was clicked on another step.
+    clearFailure()
+    openWhatIf(currentPageId)
   }
   return (
-    <Button ref={button} variant="link" onClick={onClick}>
-      {messages.whatIf()}
+    <Button ref={buttonRef} variant="link" onClick={openPage}>
+      {messages.whatIfLink()}
     </Button>
-  )
-}
-
-function FootprintFigures({
-  footprint,
-  hint,
-}: {
-  readonly footprint: Footprint
-  readonly hint: React.ReactNode
-}): React.JSX.Element {
-  const [isDialogOpen, setDialogOpen] = useState(false)
-  return (
-    <>
-      <span>{hint}</span>
-      <div className={styles['footprint']}>
-        <ul className={styles['figures']} aria-label={messages.footprint()}>
-          {listFootprintFigures(footprint).map(({ value, unit, title }) => (
-            <li key={unit} title={title}>
-              <b>{value}</b> {unit}
-            </li>
-          ))}
-        </ul>
-        <button
-          type="button"
-          aria-label={messages.explainFootprint()}
-          aria-haspopup="dialog"
-          title={messages.explainFootprint()}
-          onClick={() => setDialogOpen(true)}
-        />
-      </div>
-      {isDialogOpen && <FootprintDialog footprint={footprint} onClose={() => setDialogOpen(false)} />}
-    </>
   )
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { computeFootprint, type JsonObject } from '../../core/index.ts'
 import { listFootprintFigures, formatShortBytes } from './figures.ts'
-import { describeNodes } from './FootprintDialog.tsx'
+import { describeNodeAndZoneNeeds } from './footprint-sentences.ts'
 
 const etcd = (pod: JsonObject, replicas = 3): ReturnType<typeof computeFootprint> => {
   const template = { metadata: { labels: { app: 'etcd' } }, spec: pod }
@@ -26,16 +26,16 @@ const spread = [
 ]
 
 test('explains the required nodes and zones', () => {
-  expect(describeNodes(etcd({}))).toEqual(['All pods can run on one node.'])
-  expect(describeNodes(etcd({ affinity: apart, topologySpreadConstraints: spread }))).toEqual([
+  expect(describeNodeAndZoneNeeds(etcd({}))).toEqual(['All pods can run on one node.'])
+  expect(describeNodeAndZoneNeeds(etcd({ affinity: apart, topologySpreadConstraints: spread }))).toEqual([
     'The 3 pods of etcd need 3 nodes: required anti-affinity keeps them apart.',
     'The pods of etcd are spread across the available zones.',
     'With 4 nodes, you can drain one and still schedule every pod.',
     'With 3 zones, a majority survives the loss of one.',
   ])
-  const four = describeNodes(etcd({ affinity: apart, topologySpreadConstraints: spread }, 4))
+  const four = describeNodeAndZoneNeeds(etcd({ affinity: apart, topologySpreadConstraints: spread }, 4))
   expect(four.join()).not.toContain('majority')
-  expect(describeNodes(computeFootprint([]))).toEqual([])
+  expect(describeNodeAndZoneNeeds(computeFootprint([]))).toEqual([])
 })
 
 test.each([

@@ -5,35 +5,63 @@ import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import styles from './LazyDiagram.module.css'
 import { createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
-// Loads the diagram of the pods after the first paint. Until then, a new visitor sees a copy that the build
-// has drawn, with its buttons disabled.
+// Loads the diagram of the pods after the first paint. Until then, a new visitor sees static HTML of the
+// diagram, which the build has put into the page, with its buttons disabled.
 
-/** Has the height of the diagram, to avoid a layout shift. */
+/** The placeholder has the height of the diagram, to avoid a layout shift. */
 const placeholder = <div className={styles['frame']} aria-busy="true" />
+
+// The diagram draws the pods that the chart's templates render, so it is of no use before they have loaded.
 const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
   fallback: placeholder,
   waitBeforeImport: waitForRulesAndTemplates,
 })
 export const preloadDiagram = Diagram.preload
 
-/** React hydrates an element with these props without looking at its children. It never writes this text. */
-const keepPrerenderedChildren = { dangerouslySetInnerHTML: { __html: '' }, suppressHydrationWarning: true }
+/**
+ * The values of the attribute `data-first-verdict`, by which other code finds the slots for the static HTML.
+ */
+const slotMarkers = {
+  /** During the build, `prerender.tsx` inserts the HTML into this slot. */
+  filledByBuild: 'picture',
+  /** In the browser, a script in `index.html` copies the HTML from the other slot into this one. */
+  filledByScript: 'copy',
+}
 
-/** If `isForPhones` is set, the diagram is shown only on narrow screens. */
-export function LazyDiagram({ isForPhones = false }: { readonly isForPhones?: boolean }): React.ReactNode {
-  const id = useId()
-  const [isPrerendered] = useState(() => import.meta.env.SSR || document.getElementById(id) !== null)
-  const isPhone = useIsNarrowScreen({ isEnabled: isForPhones })
-  // While the check results from the build are valid, keep the drawing that the build put into the page.
-  if (usePrecomputedResults() && isPrerendered)
-    return (
-      <fieldset
-        id={id}
-        disabled
-        data-first-verdict={isForPhones ? 'copy' : 'picture'}
-        {...keepPrerenderedChildren}
-      />
-    )
-  const isShown = isPhone || !isForPhones
-  return isShown && <Diagram />
+interface LazyDiagramProps {
+  readonly isForPhones?: boolean
+}
+
+export function LazyDiagram({ isForPhones = false }: LazyDiagramProps): React.ReactNode {
+  const slotId = useId()
+  // The build renders the slot. A browser keeps it only if it is already in the page's HTML.
+  const [hasSlot] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
+  // The width of the screen is watched only if it matters.
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: isForPhones })
+  // The results of the build stop applying when the page has computed its own, or has other values.
+  const areBuildResultsValid = usePrecomputedResults() !== undefined
+
+  if (areBuildResultsValid && hasSlot) {
+    const marker = isForPhones ? slotMarkers.filledByScript : slotMarkers.filledByBuild
+    return <StaticDiagramSlot id={slotId} marker={marker} />
+  }
+  if (isForPhones && !isNarrowScreen) return null
+  return <Diagram />
+}
+
+/**
+ * An empty `dangerouslySetInnerHTML` makes React leave the existing children of an element alone when it
+ * hydrates the page.
+ */
+const propsToKeepChildren = { dangerouslySetInnerHTML: { __html: '' }, suppressHydrationWarning: true }
+
+/** Holds the static HTML. It is a fieldset, because that can disable all buttons inside. */
+function StaticDiagramSlot({
+  id,
+  marker,
+}: {
+  readonly id: string
+  readonly marker: string
+}): React.JSX.Element {
+  return <fieldset id={id} disabled data-first-verdict={marker} {...propsToKeepChildren} />
 }

@@ -5,7 +5,7 @@ import {
   formatMachineTitle,
 } from '../../core/cluster/failures/index.ts'
 import type { Machine, MachinePlan, Readiness } from '../../core/index.ts'
-import { isUnableToRun } from './headline.ts'
+import { type DiagramHeadline, isUnableToRun } from './headline.ts'
 import { messages } from './messages.ts'
 import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
 import { DiagramFrame } from './Picture.tsx'
@@ -15,67 +15,96 @@ import { DiagramFrame } from './Picture.tsx'
 
 const rows: readonly GridRow[] = [{ component: 'controlPlane' }, { component: 'workloads' }]
 
-const buildCells = (machines: readonly Machine[]): readonly GridCell[] => [
-  { podCount: machines.filter(({ isControlPlane }) => isControlPlane).length },
-  { podCount: machines.filter(({ runsWorkloads }) => runsWorkloads).length },
-]
-
-interface MachinesProps {
-  readonly machines: MachinePlan
+interface MachinesDiagramProps {
+  readonly machinePlan: MachinePlan
+  /** The result of checking the values. Its title is the headline if the virtual cluster would not run. */
   readonly readiness: Readiness
-  readonly isFileFaulty: boolean
+  readonly hasValuesError: boolean
 }
 
-export function MachinesDiagram({ machines, readiness, isFileFaulty }: MachinesProps): React.JSX.Element {
+export function MachinesDiagram({
+  machinePlan,
+  readiness,
+  hasValuesError,
+}: MachinesDiagramProps): React.JSX.Element {
   const [clickedNames, setClickedNames] = useState<readonly string[]>([])
-  const { machines: allMachines } = machines
-  // If there are too many machines, the last column stands for the rest.
-  const shownMachines =
-    allMachines.length > maxGridColumns ? allMachines.slice(0, maxGridColumns - 1) : allMachines
-  const hiddenMachines = allMachines.slice(shownMachines.length)
+  const { shownMachines, hiddenMachines } = fitMachinesIntoGrid(machinePlan.machines)
   const canSimulate = !isUnableToRun(readiness)
-  const failedNames = clickedNames.filter(
-    (name) => canSimulate && shownMachines.some((machine) => machine.name === name),
-  )
-  const toggle = (name: string): void =>
-    setClickedNames(
-      failedNames.includes(name)
-        ? failedNames.filter((failedName) => failedName !== name)
-        : [...failedNames, name],
-    )
-  // One column for each machine, and one for the hidden ones.
-  const columns = shownMachines.map((machine): GridColumn => ({
-    kind: 'node',
-    title: formatMachineTitle(machines, machine),
-    name: formatMachineTitle(machines, machine),
-    failureLabel: failedNames.includes(machine.name) ? messages.down() : undefined,
-    cells: buildCells([machine]),
-    onClick: canSimulate ? () => toggle(machine.name) : undefined,
-  }))
-  if (hiddenMachines.length > 0) {
-    const title = messages.moreNodes(hiddenMachines.length)
-    columns.push({
-      kind: 'rest',
-      title,
-      name: `+${hiddenMachines.length}`,
-      cells: buildCells(hiddenMachines),
-    })
+  const isShown = (name: string): boolean => shownMachines.some((machine) => machine.name === name)
+  const failedNames = canSimulate ? clickedNames.filter(isShown) : []
+  const toggleMachine = (name: string): void => {
+    if (failedNames.includes(name)) setClickedNames(failedNames.filter((failedName) => failedName !== name))
+    else setClickedNames([...failedNames, name])
   }
-  // The headline describes the simulated failure, or else which failures the machines survive.
-  const { tone, text } = summariseMachineResilience(machines)
-  const [apiEffect, workloadsEffect] =
-    failedNames.length > 0 ? describeMachineFailure(machines, failedNames) : []
-  const headline = apiEffect
-    ? { tone: apiEffect.tone, title: `${apiEffect.title}: ${apiEffect.text}` }
-    : { tone, title: text }
+
+  const columns = shownMachines.map((machine): GridColumn => {
+    const title = formatMachineTitle(machinePlan, machine)
+    return {
+      kind: 'node',
+      fullName: title,
+      shortName: title,
+      failureLabel: failedNames.includes(machine.name) ? messages.nodeDown() : undefined,
+      cells: buildCells([machine]),
+      onClick: canSimulate ? () => toggleMachine(machine.name) : undefined,
+    }
+  })
+  if (hiddenMachines.length > 0) columns.push(buildHiddenMachinesColumn(hiddenMachines))
+
+  const { headline, failureDetail } = describeMachines(machinePlan, failedNames)
   return (
     <DiagramFrame
       headline={canSimulate ? headline : readiness}
-      isStale={isFileFaulty}
-      failureEffect={workloadsEffect ? `${workloadsEffect.title}: ${workloadsEffect.text}.` : ''}
-      footer={canSimulate && <span>{messages.clickNode()}</span>}
+      isStale={hasValuesError}
+      failureDetail={failureDetail}
+      footer={canSimulate && <span>{messages.clickNodeHint()}</span>}
     >
       <NodeGrid rows={rows} columns={columns} />
     </DiagramFrame>
   )
+}
+
+/** If there are too many machines, the last column is left for all those that do not fit. */
+function fitMachinesIntoGrid(machines: readonly Machine[]): {
+  readonly shownMachines: readonly Machine[]
+  readonly hiddenMachines: readonly Machine[]
+} {
+  const shownCount = machines.length > maxGridColumns ? maxGridColumns - 1 : machines.length
+  return { shownMachines: machines.slice(0, shownCount), hiddenMachines: machines.slice(shownCount) }
+}
+
+function buildHiddenMachinesColumn(hiddenMachines: readonly Machine[]): GridColumn {
+  return {
+    kind: 'hiddenNodes',
+    fullName: messages.moreNodes(hiddenMachines.length),
+    shortName: `+${hiddenMachines.length}`,
+    cells: buildCells(hiddenMachines),
+  }
+}
+
+/** Returns one cell for each of the `rows`. */
+function buildCells(machines: readonly Machine[]): readonly GridCell[] {
+  return [
+    { instanceCount: machines.filter(({ isControlPlane }) => isControlPlane).length },
+    { instanceCount: machines.filter(({ runsWorkloads }) => runsWorkloads).length },
+  ]
+}
+
+/**
+ * Describes the effect of the failed machines. If none has failed, it says which failures the API survives.
+ */
+function describeMachines(
+  machinePlan: MachinePlan,
+  failedNames: readonly string[],
+): { readonly headline: DiagramHeadline; readonly failureDetail: string } {
+  // A failure is always described by two effects, in this order.
+  const [apiEffect, workloadsEffect] =
+    failedNames.length > 0 ? describeMachineFailure(machinePlan, failedNames) : []
+  if (apiEffect && workloadsEffect) {
+    return {
+      headline: { tone: apiEffect.tone, title: `${apiEffect.title}: ${apiEffect.text}` },
+      failureDetail: `${workloadsEffect.title}: ${workloadsEffect.text}.`,
+    }
+  }
+  const { tone, text } = summariseMachineResilience(machinePlan)
+  return { headline: { tone, title: text }, failureDetail: '' }
 }

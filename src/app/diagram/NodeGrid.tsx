@@ -15,11 +15,12 @@ export interface GridRow {
   readonly embeddedStore?: string | undefined
 }
 
-/** The pods of one row on one node. */
+/** What one column has of one component. */
 export interface GridCell {
-  readonly podCount: number
-  /** `crowded`: their node is a single point of failure. `lost`: they run, but cannot work. */
-  readonly state?: 'crowded' | 'lost' | undefined
+  /** The number of pods. A machine that runs the component, or an external store, also counts as one. */
+  readonly instanceCount: number
+  /** Pods are `crowded` if their node is a single point of failure. */
+  readonly state?: 'crowded' | 'notWorking' | undefined
   /**
    * The size of the pod's volume, or what happens to it after a failure. Only a single pod shows its note.
    */
@@ -27,23 +28,20 @@ export interface GridCell {
 }
 
 export interface GridColumn {
+  /** Only a `node` can be clicked. `hiddenNodes` stands for all nodes that have no column of their own. */
+  readonly kind: 'node' | 'hiddenNodes' | 'pendingPods' | 'externalStore'
+  /** The name for screen readers and the tooltip. */
+  readonly fullName: string
   /**
-   * `pending` holds the pods without a node, and `rest` all further nodes or an external store. Only a `node`
-   * can be clicked.
-   */
-  readonly kind: 'node' | 'rest' | 'pending'
-  /** The full name, for screen readers and as a tooltip. */
-  readonly title: string
-  /**
-   * In the header `Node 1 · a`, the prefix is `Node`, the name `1` and the zone `a`. A narrow column hides
-   * the prefix.
+   * In the header `Node 1 · a`, the prefix is `Node`, the short name `1` and the zone `a`. A narrow column
+   * hides the prefix.
    */
   readonly namePrefix?: string | undefined
-  readonly name: string
+  readonly shortName: string
   readonly zone?: string | undefined
   /** Replaces the zone in the header while the node has failed: `down` or `drained`. */
   readonly failureLabel?: string | undefined
-  /** One for each row. */
+  /** There is one cell for each row. */
   readonly cells: readonly GridCell[]
   readonly onClick?: (() => void) | undefined
 }
@@ -51,20 +49,34 @@ export interface GridColumn {
 /** More columns would be too narrow for the names of the pods on a phone. */
 export const maxGridColumns = 6
 
-/** This many chips fit side by side. A cell with more pods shows one chip with their number: `5 × etcd`. */
-const maxChipsPerRow = 9
-const maxChipsPerColumn = 3
+/** This many chips fit side by side across the whole grid. */
+const maxChipsAcrossGrid = 9
+/** Even a wide cell shows no more chips side by side. */
+const maxChipsInWideCell = 3
+
+const classNamesByColumnKind = {
+  node: undefined,
+  hiddenNodes: styles['rest'],
+  pendingPods: styles['pending'],
+  externalStore: styles['rest'],
+}
+const classNamesByCellState = { crowded: styles['crowded'], notWorking: styles['lost'] }
+
+/** Zones of one region differ only at their end, so `eu-west-1a` is shown as `1a`. */
+export function abbreviateZoneName(zoneName: string): string | undefined {
+  return zoneName.split('-').at(-1)
+}
 
 interface NodeGridProps {
   readonly rows: readonly GridRow[]
   readonly columns: readonly GridColumn[]
-  readonly large?: boolean | undefined
+  readonly isLarge?: boolean | undefined
 }
 
-export function NodeGrid({ rows, columns, large }: NodeGridProps): React.JSX.Element {
-  const maxChipsPerCell = Math.min(maxChipsPerColumn, maxChipsPerRow / columns.length)
+export function NodeGrid({ rows, columns, isLarge }: NodeGridProps): React.JSX.Element {
+  const maxChipsPerCell = Math.min(maxChipsInWideCell, Math.floor(maxChipsAcrossGrid / columns.length))
   return (
-    <div className={classNames(styles['grid'], large && styles['large'])}>
+    <div className={classNames(styles['grid'], isLarge && styles['large'])}>
       {columns.map((column, index) => (
         // The index is the key, because a faulty values file may give two machines the same name.
         // oxlint-disable-next-line react/no-array-index-key
@@ -80,15 +92,15 @@ interface ColumnProps {
   readonly maxChipsPerCell: number
 }
 
-const emptyCell: GridCell = { podCount: 0 }
+const emptyCell: GridCell = { instanceCount: 0 }
 
 function Column({ rows, column, maxChipsPerCell }: ColumnProps): React.JSX.Element {
-  const { kind, title, failureLabel, cells, onClick } = column
-  const podList = formatPodList(rows, cells)
+  const { kind, fullName, failureLabel, cells, onClick } = column
+  const contentsText = formatColumnContents(rows, cells)
   const hasCrowdedPods = cells.some(({ state }) => state === 'crowded')
   const className = classNames(
     styles['column'],
-    kind !== 'node' && styles[kind],
+    classNamesByColumnKind[kind],
     hasCrowdedPods && styles['risk'],
   )
   const content = (
@@ -101,7 +113,7 @@ function Column({ rows, column, maxChipsPerCell }: ColumnProps): React.JSX.Eleme
   )
   if (kind !== 'node')
     return (
-      <figure className={className} title={title} aria-label={`${title}: ${podList}`}>
+      <figure className={className} title={fullName} aria-label={`${fullName}: ${contentsText}`}>
         {content}
       </figure>
     )
@@ -109,8 +121,8 @@ function Column({ rows, column, maxChipsPerCell }: ColumnProps): React.JSX.Eleme
     <button
       type="button"
       className={className}
-      title={title}
-      aria-label={messages.nodeButtonLabel(title, podList)}
+      title={fullName}
+      aria-label={messages.nodeButtonLabel(fullName, contentsText)}
       aria-pressed={failureLabel !== undefined}
       disabled={!onClick}
       onClick={onClick}
@@ -120,26 +132,28 @@ function Column({ rows, column, maxChipsPerCell }: ColumnProps): React.JSX.Eleme
   )
 }
 
-const formatPodCount = (podCount: number, name: string): string =>
-  podCount > 1 ? `${podCount} × ${name}` : name
+function formatCountedName(count: number, name: string): string {
+  return count > 1 ? `${count} × ${name}` : name
+}
 
 /** Lists the pods of a column for screen readers: `Control plane, 2 × etcd`. */
-function formatPodList(rows: readonly GridRow[], cells: readonly GridCell[]): string {
-  const labels = rows.flatMap(({ component }, index) => {
-    const { podCount } = cells[index] ?? emptyCell
-    return podCount > 0 ? [formatPodCount(podCount, messages.componentNames[component]())] : []
-  })
-  return labels.length > 0 ? labels.join(', ') : messages.empty()
+function formatColumnContents(rows: readonly GridRow[], cells: readonly GridCell[]): string {
+  const labels: string[] = []
+  for (const [rowIndex, { component }] of rows.entries()) {
+    const { instanceCount } = cells[rowIndex] ?? emptyCell
+    if (instanceCount > 0) labels.push(formatCountedName(instanceCount, messages.componentNames[component]()))
+  }
+  return labels.length > 0 ? labels.join(', ') : messages.nodeEmpty()
 }
 
 function ColumnHeader({ column }: Pick<ColumnProps, 'column'>): React.JSX.Element {
-  const { kind, namePrefix, name, zone, failureLabel } = column
+  const { kind, namePrefix, shortName, zone, failureLabel } = column
   const canSwitchOff = kind === 'node' && !failureLabel
   return (
     <span className={styles['head']}>
       {namePrefix && <span className={styles['word']}>{namePrefix}</span>}
       <span className={styles['name']}>
-        <bdi>{name}</bdi>
+        <bdi>{shortName}</bdi>
       </span>
       {failureLabel && <b>{failureLabel}</b>}
       {!failureLabel && zone && <span>· {zone}</span>}
@@ -154,24 +168,25 @@ interface CellProps {
   readonly maxChips: number
 }
 
+/** Shows a chip for each pod. If they do not fit, it shows one chip with their number: `5 × etcd`. */
 function Cell({ row, cell, maxChips }: CellProps): React.JSX.Element {
-  const { podCount, state } = cell
+  const { instanceCount, state } = cell
   // The chips are highlighted while the user is at a form field of their component.
   const isHighlighted = useLastFocusedField(({ podComponent }) => podComponent === row.component)
   const className = classNames(
     styles['chips'],
-    styles[state ?? row.component],
+    state ? classNamesByCellState[state] : styles[row.component],
     row.embeddedStore && styles['tall'],
     isHighlighted && styles['inUse'],
   )
-  const sharesOneChip = podCount > maxChips
-  const chipCount = sharesOneChip ? 1 : podCount
-  const podsPerChip = sharesOneChip ? podCount : 1
-  const note = podCount === 1 ? cell.note : undefined
+  const sharesOneChip = instanceCount > maxChips
+  const chipCount = sharesOneChip ? 1 : instanceCount
+  const instancesPerChip = sharesOneChip ? instanceCount : 1
+  const note = instanceCount === 1 ? cell.note : undefined
   return (
     <span className={className}>
       {Array.from({ length: chipCount }, (_, index) => (
-        <Chip key={index} row={row} podCount={podsPerChip} note={note} />
+        <Chip key={index} row={row} instanceCount={instancesPerChip} note={note} />
       ))}
     </span>
   )
@@ -185,7 +200,7 @@ const shortComponentNames = {
   database: 'DB',
 } as const
 
-interface ChipProps extends Pick<GridCell, 'podCount' | 'note'> {
+interface ChipProps extends Pick<GridCell, 'instanceCount' | 'note'> {
   readonly row: GridRow
 }
 
@@ -193,15 +208,17 @@ interface ChipProps extends Pick<GridCell, 'podCount' | 'note'> {
  * Renders both the full and the short name. The style sheet shows the one that fits. The note ends the last
  * line.
  */
-function Chip({ row: { component, embeddedStore }, podCount, note }: ChipProps): React.JSX.Element {
+function Chip({ row: { component, embeddedStore }, instanceCount, note }: ChipProps): React.JSX.Element {
   const noteElement = note && <span className={styles['note']}>{note}</span>
   return (
     <span className={styles['chip']}>
       <span className={styles['line']}>
         <span className={styles['full']}>
-          {formatPodCount(podCount, messages.componentNames[component]())}
+          {formatCountedName(instanceCount, messages.componentNames[component]())}
         </span>
-        <span className={styles['short']}>{formatPodCount(podCount, shortComponentNames[component])}</span>
+        <span className={styles['short']}>
+          {formatCountedName(instanceCount, shortComponentNames[component])}
+        </span>
         {!embeddedStore && noteElement}
       </span>
       {embeddedStore && (

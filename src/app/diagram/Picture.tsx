@@ -3,85 +3,104 @@ import { VerdictLine } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { editValues } from '../base/state/edit-values.ts'
 import { type FileProblem, useFileProblem } from './file-problem.ts'
-import type { PictureHeadline } from './headline.ts'
+import type { DiagramHeadline } from './headline.ts'
 import { messages } from './messages.ts'
 import styles from './Picture.module.css'
 import { revealLine } from '../base/routing/reveal-in-output.ts'
 
-// The frame of the diagram: a headline, the drawing and one line below it, at a fixed height. If the values
+// The frame around the diagram: a headline above it and one line below it, at a fixed height. If the values
 // file has a problem, that replaces the headline.
 
 interface DiagramFrameProps {
-  readonly headline: PictureHeadline
-  /** A button beside the headline. */
-  readonly action?: React.ReactNode
-  /** True if the drawing shows an earlier version of the values file. */
+  readonly headline: DiagramHeadline
+  readonly headlineButton?: React.ReactNode
+  /** True if the diagram shows an earlier version of the values file. */
   readonly isStale: boolean
   readonly isBusy?: boolean
-  /** The effect of the nodes that were clicked, which screen readers announce. */
-  readonly failureEffect: string
-  /** The last line while no node is clicked. */
+  /** Describes the effect of the simulated failure. It is empty while no node has failed. */
+  readonly failureDetail: string
+  /** The line below the diagram while no node has failed. */
   readonly footer: React.ReactNode
   readonly children: React.ReactNode
 }
 
 export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
-  const { headline, action, isStale, isBusy, failureEffect, footer, children } = props
-  const problem = useFileProblem()
+  const { headline, headlineButton, isStale, isBusy, failureDetail, footer, children } = props
+  const fileProblem = useFileProblem()
+  const isSimulatingFailure = failureDetail !== ''
+  const usualFooter = isSimulatingFailure ? null : footer
   return (
     <section className={styles['picture']} aria-label={messages.diagramLabel()} aria-busy={isBusy}>
       <div className={styles['head']}>
-        {problem ? (
-          <ProblemHeadline {...problem} />
+        {fileProblem ? (
+          <FileProblemHeadline {...fileProblem} />
         ) : (
-          <p aria-live={failureEffect ? 'polite' : undefined}>
-            {headline.tone === 'plain' ? (
-              headline.title
-            ) : (
-              <VerdictLine tone={headline.tone}>{headline.title}</VerdictLine>
-            )}
-          </p>
+          // Screen readers announce the result of clicking a node, but not each change that typing causes.
+          <Headline headline={headline} shouldAnnounce={isSimulatingFailure} />
         )}
-        {action}
+        {headlineButton}
       </div>
       <div className={classNames(styles['drawing'], isStale && styles['stale'])} inert={isStale}>
         {children}
       </div>
       <div className={styles['foot']}>
-        <output>{failureEffect}</output>
-        {problem?.isUnparsable ? <RepairButtons {...problem} /> : failureEffect === '' && footer}
+        <output>{failureDetail}</output>
+        {fileProblem?.isUnparsable ? <RepairButtons {...fileProblem} /> : usualFooter}
       </div>
     </section>
   )
 }
 
-const ProblemHeadline = ({ line, reason, shortReason }: FileProblem): React.JSX.Element => (
-  <p role="alert" title={reason}>
-    <VerdictLine tone="error">
-      {line !== null && (
-        <>
-          <button type="button" onClick={() => revealLine(line)}>
-            {messages.line(line)}
-          </button>
-          {': '}
-        </>
-      )}
-      {shortReason ?? reason}
-    </VerdictLine>
-  </p>
-)
+interface HeadlineProps {
+  readonly headline: DiagramHeadline
+  readonly shouldAnnounce: boolean
+}
 
-const RepairButtons = ({ repairedText }: FileProblem): React.JSX.Element => (
-  <>
-    {repairedText === undefined ? (
-      <span>{messages.lastWorking()}</span>
-    ) : (
-      <Button variant="link" onClick={() => editValues(repairedText)}>
-        {messages.cleanUp()}
+function Headline({ headline: { tone, title }, shouldAnnounce }: HeadlineProps): React.JSX.Element {
+  return (
+    <p aria-live={shouldAnnounce ? 'polite' : undefined}>
+      {tone === 'plain' ? title : <VerdictLine tone={tone}>{title}</VerdictLine>}
+    </p>
+  )
+}
+
+function FileProblemHeadline({ line, message, shortMessage }: FileProblem): React.JSX.Element {
+  return (
+    <p role="alert" title={message}>
+      <VerdictLine tone="error">
+        {line !== null && (
+          <>
+            <button type="button" onClick={() => revealLine(line)}>
+              {messages.lineNumber(line)}
+            </button>
+            {': '}
+          </>
+        )}
+        {shortMessage ?? message}
+      </VerdictLine>
+    </p>
+  )
+}
+
+/** Offers to clean up text that copying has damaged, and to go back to the last valid file. */
+function RepairButtons({ repairedText }: FileProblem): React.JSX.Element {
+  return (
+    <>
+      {repairedText === undefined ? (
+        <span>{messages.showsLastWorkingFile()}</span>
+      ) : (
+        <Button variant="link" onClick={() => editValues(repairedText)}>
+          {messages.cleanUpCopiedText()}
+        </Button>
+      )}
+      <Button variant="link" onClick={restoreLastValidFile}>
+        {messages.restoreValidFile()}
       </Button>
-    )}
-    <Button variant="link" onClick={() => dispatchEdit({ invalidText: null })}>
-      {messages.restoreFile()}
-    </Button>
-  </>
-)
+    </>
+  )
+}
+
+/** The config keeps unparsable text apart from the last valid values, so it is enough to drop that text. */
+function restoreLastValidFile(): void {
+  dispatchEdit({ invalidText: null })
+}

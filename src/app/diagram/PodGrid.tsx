@@ -11,26 +11,34 @@ import {
   listDirectlyFailedPodNames,
   type SchedulableNode,
 } from '../../core/cluster/failures/index.ts'
+import { isNumberedNode } from './failure-titles.ts'
 import { findLostQuorum } from './headline.ts'
 import { toggleFailedNodes } from './installation.ts'
-import { isNumberedNode, messages } from './messages.ts'
-import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
+import { messages } from './messages.ts'
+import {
+  abbreviateZoneName,
+  type GridCell,
+  type GridColumn,
+  type GridRow,
+  maxGridColumns,
+  NodeGrid,
+} from './NodeGrid.tsx'
 
 // Draws the planned pods of a virtual cluster on the nodes of the host cluster, and marks those that a
-// simulated failure affects. The only key of a `Failure` says what fails, such as `nodes`, `drain` or
-// `disks`.
+// simulated failure affects.
 
 interface PodGridProps {
   readonly installation: PlannedInstallation
+  /** For example `{ nodes: ['1'] }`, `{ drain: '1' }` or `{ upgrade: true }`. */
   readonly failure: Failure | null
   /** Is called with the new failure when the user clicks a node. Without it, nodes cannot be clicked. */
-  readonly onFailure?: ((failure: Failure | null) => void) | undefined
-  /** The volume size per pod, by workload name: `10 Gi`. */
-  readonly volumeSizes: Readonly<Record<string, string>>
+  readonly onSelectFailure?: ((failure: Failure | null) => void) | undefined
+  /** The size that each pod of a workload claims, such as `10 Gi`. */
+  readonly volumeSizesByWorkload: Readonly<Record<string, string>>
   /** The pods to mark because they share a node. */
   readonly crowdedPodNames?: readonly string[]
   /** The large grid also says what happens to each failed pod. */
-  readonly large?: boolean
+  readonly isLarge?: boolean
 }
 
 /** Everything that the columns are built from. */
@@ -41,80 +49,134 @@ interface GridContext extends PodGridProps {
   readonly componentWithoutQuorum: SimulatedComponent | undefined
 }
 
+type BackingStore = PlannedInstallation['store']
+
+const embeddedStoreNames: Partial<Record<BackingStore, string>> = {
+  sqlite: 'SQLite',
+  'embedded-etcd': 'etcd',
+}
+
+const componentsByExternalStore: Partial<Record<BackingStore, GridRow['component']>> = {
+  'external-database': 'database',
+  'external-etcd': 'etcd',
+}
+
+/** Empty nodes beside a crowded one show that there would be room. */
+const minShownNodes = 3
+
 export function PodGrid(props: PodGridProps): React.JSX.Element {
-  const { installation, failure, large } = props
+  const { installation, failure, isLarge } = props
   const { nodes, workloads } = installation
   const initialPods = useMemo(() => placePods(nodes, workloads), [nodes, workloads])
   // An upgrade of the host cluster drains each node, which moves the pods.
-  const pods = failure && 'upgrade' in failure ? drainAllNodes(nodes, initialPods).pods : initialPods
+  const isHostUpgrade = failure !== null && 'upgrade' in failure
+  const pods = isHostUpgrade ? drainAllNodes(nodes, initialPods).pods : initialPods
   const rows = buildRows(installation)
-  const componentWithoutQuorum = failure ? findLostQuorum(installation, failure)?.part : undefined
-  const context = { ...props, rows, pods, componentWithoutQuorum }
-  const columns = [
-    ...buildHostColumns(context),
-    ...buildPendingColumn(context),
-    ...buildExternalStoreColumn(context),
-  ]
-  return <NodeGrid rows={rows} columns={columns} large={large} />
+  const componentWithoutQuorum = failure ? findLostQuorum(installation, failure)?.component : undefined
+  const context: GridContext = { ...props, rows, pods, componentWithoutQuorum }
+  const extraColumns = [buildPendingColumn(context), buildExternalStoreColumn(context)]
+  const columns = [...buildNodeColumns(context), ...extraColumns.filter((column) => column !== null)]
+  return <NodeGrid rows={rows} columns={columns} isLarge={isLarge} />
+}
+
+/** The backing store has a row of its own, unless it is embedded in the control plane. */
+function buildRows({ store, workloads }: PlannedInstallation): readonly GridRow[] {
+  const hasEtcdPods = workloads.some(({ component }) => component === 'etcd')
+  const storeComponent = hasEtcdPods ? 'etcd' : componentsByExternalStore[store]
+  if (storeComponent) {
+    return [{ component: 'controlPlane' }, { component: storeComponent }, { component: 'coredns' }]
+  }
+  return [{ component: 'controlPlane', embeddedStore: embeddedStoreNames[store] }, { component: 'coredns' }]
 }
 
 /** Builds a column for each node that is shown, and one for all the others. */
-function buildHostColumns(context: GridContext): readonly GridColumn[] {
-  const { installation, pods, large } = context
-  const isHostSizeUnknown = installation.unstatedCountNames.includes('nodes')
+function buildNodeColumns(context: GridContext): readonly GridColumn[] {
+  const { installation, pods, isLarge } = context
+  // With nothing to spread and no known number of nodes, further columns would tell the user nothing.
+  const isNodeCountUnknown = installation.unstatedCountNames.includes('nodes')
   const hasOnlySingleReplicas = installation.workloads.every(({ replicaCount }) => replicaCount <= 1)
-  if (!large && isHostSizeUnknown && hasOnlySingleReplicas)
-    return installation.nodes.slice(0, 1).map((node) => buildNodeColumn(node, context))
+  const isOneNodeEnough = !isLarge && isNodeCountUnknown && hasOnlySingleReplicas
+  if (isOneNodeEnough) return installation.nodes.slice(0, 1).map((node) => buildNodeColumn(node, context))
 
   const shownNodes = chooseShownNodes(installation, pods)
-  const nodeColumns = shownNodes.map((node) => buildNodeColumn(node, context))
+  const columns = shownNodes.map((node) => buildNodeColumn(node, context))
+  // The total also counts empty nodes that `installation.nodes` omits.
   const hiddenNodeCount = installation.totalNodeCount - shownNodes.length
-  if (hiddenNodeCount <= 0) return nodeColumns
-  const podsOnHiddenNodes = pods.filter(({ node }) => node && !shownNodes.includes(node))
-  const cells = buildCells(podsOnHiddenNodes, context)
-  return [
-    ...nodeColumns,
-    { kind: 'rest', title: messages.moreNodes(hiddenNodeCount), name: `+${hiddenNodeCount}`, cells },
+  if (hiddenNodeCount > 0) {
+    const podsOnHiddenNodes = pods.filter(({ node }) => node && !shownNodes.includes(node))
+    columns.push({
+      kind: 'hiddenNodes',
+      fullName: messages.moreNodes(hiddenNodeCount),
+      shortName: `+${hiddenNodeCount}`,
+      cells: buildCells(podsOnHiddenNodes, context),
+    })
+  }
+  return columns
+}
+
+/** Returns all nodes if they fit. Otherwise it prefers those with pods, and leaves a column for the rest. */
+function chooseShownNodes(
+  { nodes, totalNodeCount, store }: PlannedInstallation,
+  pods: readonly Pod[],
+): readonly SchedulableNode[] {
+  const pendingColumnCount = pods.some(({ node }) => node === null) ? 1 : 0
+  const storeColumnCount = store in componentsByExternalStore ? 1 : 0
+  const freeColumnCount = maxGridColumns - pendingColumnCount - storeColumnCount
+  if (totalNodeCount <= freeColumnCount) return nodes
+
+  const usedNodes = new Set(pods.map(({ node }) => node).filter((node) => node !== null))
+  const wantedCount = Math.max(usedNodes.size, minShownNodes)
+  const shownCount = Math.min(freeColumnCount - 1, wantedCount)
+  const usedNodesFirst = [
+    ...nodes.filter((node) => usedNodes.has(node)),
+    ...nodes.filter((node) => !usedNodes.has(node)),
   ]
+  const shownNodes = new Set(usedNodesFirst.slice(0, shownCount))
+  return nodes.filter((node) => shownNodes.has(node))
 }
 
 function buildNodeColumn(node: SchedulableNode, context: GridContext): GridColumn {
-  const { installation, pods, failure, onFailure } = context
-  const zone = installation.zones.length > 1 ? node.zone : null
+  const { installation, pods, failure, onSelectFailure } = context
+  const zoneName = installation.zones.length > 1 ? node.zone : null
   const hasNodeFailed = failure !== null && listFailedNodes(failure).includes(node.name)
-  const failureLabel = failure && 'drain' in failure ? messages.drained() : messages.down()
+  const isDrain = failure !== null && 'drain' in failure
+  const failureLabel = isDrain ? messages.nodeDrained() : messages.nodeDown()
   const nodePods = pods.filter((pod) => pod.node === node)
   return {
     kind: 'node',
-    title: zone === null ? messages.node(node.name) : messages.zoneAndNode(zone, node.name),
+    fullName: formatNodeTitle(node.name, zoneName),
     namePrefix: isNumberedNode(node.name) ? messages.nodePrefix() : undefined,
-    name: node.name,
-    // Zones of one region differ only at their end: `1a` for `eu-west-1a`.
-    zone: zone?.split('-').at(-1),
+    shortName: node.name,
+    zone: zoneName === null ? undefined : abbreviateZoneName(zoneName),
     failureLabel: hasNodeFailed ? failureLabel : undefined,
     cells: buildCells(nodePods, context, { hasNodeFailed }),
-    onClick: onFailure && (() => onFailure(toggleFailedNodes(failure, [node.name]))),
+    onClick: onSelectFailure ? () => onSelectFailure(toggleFailedNodes(failure, [node.name])) : undefined,
   }
 }
 
-function buildPendingColumn(context: GridContext): readonly GridColumn[] {
-  const pendingPods = context.pods.filter(({ node }) => !node)
-  if (pendingPods.length === 0) return []
-  return [
-    {
-      kind: 'pending',
-      title: messages.pending(),
-      name: messages.pending(),
-      cells: buildCells(pendingPods, context),
-    },
-  ]
+function formatNodeTitle(nodeName: string, zoneName: string | null): string {
+  if (isNumberedNode(nodeName)) {
+    return zoneName === null
+      ? messages.numberedNode(nodeName)
+      : messages.numberedNodeInZone(nodeName, zoneName)
+  }
+  return zoneName === null ? nodeName : messages.namedNodeInZone(nodeName, zoneName)
 }
 
-function buildExternalStoreColumn({ installation, rows }: GridContext): readonly GridColumn[] {
-  const storeComponent = externalStoreComponents[installation.store]
-  if (!storeComponent) return []
-  const cells = rows.map(({ component }) => ({ podCount: component === storeComponent ? 1 : 0 }))
-  return [{ kind: 'rest', title: messages.external(), name: messages.external(), cells }]
+function buildPendingColumn(context: GridContext): GridColumn | null {
+  const pendingPods = context.pods.filter(({ node }) => !node)
+  if (pendingPods.length === 0) return null
+  const name = messages.pendingColumn()
+  return { kind: 'pendingPods', fullName: name, shortName: name, cells: buildCells(pendingPods, context) }
+}
+
+/** An external store has no pods. It is drawn as one instance in its row. */
+function buildExternalStoreColumn({ installation, rows }: GridContext): GridColumn | null {
+  const storeComponent = componentsByExternalStore[installation.store]
+  if (!storeComponent) return null
+  const name = messages.externalStoreColumn()
+  const cells = rows.map(({ component }) => ({ instanceCount: component === storeComponent ? 1 : 0 }))
+  return { kind: 'externalStore', fullName: name, shortName: name, cells }
 }
 
 /** Sorts the pods of one column into a cell for each row. */
@@ -123,77 +185,48 @@ function buildCells(
   context: GridContext,
   { hasNodeFailed = false } = {},
 ): readonly GridCell[] {
-  const { installation, failure, volumeSizes, crowdedPodNames = [], large } = context
+  const { installation, failure, volumeSizesByWorkload, crowdedPodNames = [], isLarge } = context
   return context.rows.map(({ component }): GridCell => {
     const pods = columnPods.filter(({ workload }) => workload.component === component)
-    const podCount = pods.length
-    const volumeSize = volumeSizes[pods[0]?.workload.name ?? '']
-    if (!failure)
-      return { podCount, state: hasAnyPod(pods, crowdedPodNames) ? 'crowded' : undefined, note: volumeSize }
+    const instanceCount = pods.length
+    const [firstPod] = pods
+    const volumeSize = firstPod ? volumeSizesByWorkload[firstPod.workload.name] : undefined
+    if (!failure) {
+      return {
+        instanceCount,
+        state: hasAnyPod(pods, crowdedPodNames) ? 'crowded' : undefined,
+        note: volumeSize,
+      }
+    }
 
-    // A pod fails by itself if it restarts or loses its volume. A failed node is marked as a whole column
+    // A pod fails directly if it restarts or loses its volume. A failed node is marked as a whole column
     // instead.
     const hasPodFailed = hasAnyPod(pods, listDirectlyFailedPodNames(failure))
     const runsWithoutQuorum = !hasNodeFailed && component === context.componentWithoutQuorum
-    const showsRecovery = large && (hasNodeFailed || hasPodFailed)
+    const shouldShowRecovery = isLarge && (hasNodeFailed || hasPodFailed)
     return {
-      podCount,
-      state: hasPodFailed || runsWithoutQuorum ? 'lost' : undefined,
-      note: showsRecovery ? describeRecovery(pods, installation, failure) : volumeSize,
+      instanceCount,
+      state: hasPodFailed || runsWithoutQuorum ? 'notWorking' : undefined,
+      note: shouldShowRecovery ? describeRecovery(pods, installation, failure) : volumeSize,
     }
   })
 }
 
-const hasAnyPod = (pods: readonly Pod[], podNames: readonly string[]): boolean =>
-  pods.some(({ name }) => podNames.includes(name))
-
-const embeddedStoreNames: Partial<Record<PlannedInstallation['store'], string>> = {
-  sqlite: 'SQLite',
-  'embedded-etcd': 'etcd',
-}
-
-const externalStoreComponents: Partial<Record<PlannedInstallation['store'], GridRow['component']>> = {
-  'external-database': 'database',
-  'external-etcd': 'etcd',
-}
-
-function buildRows({ store, workloads }: PlannedInstallation): readonly GridRow[] {
-  const hasEtcdPods = workloads.some(({ component }) => component === 'etcd')
-  const storeComponent = hasEtcdPods ? 'etcd' : externalStoreComponents[store]
-  if (storeComponent)
-    return [{ component: 'controlPlane' }, { component: storeComponent }, { component: 'coredns' }]
-  return [{ component: 'controlPlane', embeddedStore: embeddedStoreNames[store] }, { component: 'coredns' }]
-}
-
-/** Empty nodes beside a crowded one show that there would be room. */
-const minShownNodes = 3
-
-/** Returns all nodes if they fit. Otherwise it prefers those with pods, and leaves a column for the rest. */
-function chooseShownNodes(
-  { nodes, totalNodeCount, store }: PlannedInstallation,
-  pods: readonly Pod[],
-): readonly SchedulableNode[] {
-  const pendingColumnCount = pods.some(({ node }) => node === null) ? 1 : 0
-  const storeColumnCount = store in externalStoreComponents ? 1 : 0
-  const freeColumnCount = maxGridColumns - pendingColumnCount - storeColumnCount
-  if (totalNodeCount <= freeColumnCount) return nodes
-  const usedNodes = new Set(pods.map(({ node }) => node).filter((node) => node !== null))
-  const shownCount = Math.min(freeColumnCount - 1, Math.max(usedNodes.size, minShownNodes))
-  const usedNodesFirst = nodes.toSorted((a, b) => Number(usedNodes.has(b)) - Number(usedNodes.has(a)))
-  const shownNodes = new Set(usedNodesFirst.slice(0, shownCount))
-  return nodes.filter((node) => shownNodes.has(node))
+function hasAnyPod(pods: readonly Pod[], podNames: readonly string[]): boolean {
+  return pods.some(({ name }) => podNames.includes(name))
 }
 
 /** Describes in a word what happens to failed pods. */
 function describeRecovery(pods: readonly Pod[], installation: PlannedInstallation, failure: Failure): string {
-  if ('disks' in failure) return messages.volumeLost()
-  if ('restart' in failure) return messages.restarts()
-  const { back: recoveryPerPod } = predictFailureOutcome(installation, failure)
+  const labels = messages.podAfterFailure
+  if ('disks' in failure) return labels.volumeLost()
+  if ('restart' in failure) return labels.restarts()
+  const recoveriesByPodName = predictFailureOutcome(installation, failure).back
   const recoveries = pods.map(({ name }) =>
-    Object.hasOwn(recoveryPerPod, name) ? recoveryPerPod[name] : undefined,
+    Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name] : undefined,
   )
   const recoversAutomatically = recoveries.every((recovery) => recovery?.until === 'itself')
-  if (recoversAutomatically) return messages.moves()
+  if (recoversAutomatically) return labels.moves()
   const needsManualStep = recoveries.some((recovery) => recovery?.until === 'hand')
-  return needsManualStep ? messages.stuck() : messages.waits()
+  return needsManualStep ? labels.stuck() : labels.pending()
 }

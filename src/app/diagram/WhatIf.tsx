@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react'
 import {
-  describeFailureEffects,
   switchToWorstPlacement,
   type Failure,
   type FailureRow,
@@ -8,174 +7,214 @@ import {
   isSameFailure,
   listFailedNodes,
   type PlannedInstallation,
-  buildSpreadRulePatch,
-  listRecoverySteps,
-  findDomainWithoutSpreadRule,
-  isBlockedByTaintedNodes,
 } from '../../core/cluster/failures/index.ts'
-import { type RunningOutcome, predictRunningOutcomes } from '../../core/cluster/host/index.ts'
-import { pickStatedReleaseFields } from '../../core/index.ts'
+import type { Readiness } from '../../core/index.ts'
 import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/ExportButtons.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import { useReadiness } from '../base/state/readiness.ts'
-import { getWizardState, useWizard } from '../base/state/store.ts'
+import { useWizard } from '../base/state/store.ts'
 import { useWhatIfState } from '../base/state/what-if.ts'
+import { formatFailureTitle } from './failure-titles.ts'
 import { isUnableToRun } from './headline.ts'
-import {
-  formatFailureTitle,
-  closeWhatIf,
-  toggleFailedNodes,
-  useFailure,
-  useInstallation,
-} from './installation.ts'
-import { messages } from './messages.ts'
+import { toggleFailedNodes, usePlannedInstallation, useSimulatedFailure } from './installation.ts'
+import { messages, whatIfMessages } from './messages.ts'
 import { PodGrid } from './PodGrid.tsx'
-import { formatDiskSizes, selectFootprint } from './volume-sizes.ts'
+import { formatVolumeSizesByWorkload, selectResourceFootprint } from './volume-sizes.ts'
+import { closeWhatIf } from './what-if-navigation.ts'
 import styles from './WhatIf.module.css'
+import {
+  EffectsOnPlannedCluster,
+  EffectsOnRunningClusters,
+  FailureRecoverySteps,
+  SpreadRuleAdvice,
+} from './WhatIfPanels.tsx'
 
 // The "What if" page. The user lets nodes and zones fail in a simulation to see what still works and what to
-// do, or compares all failures in a table.
+// do, or compares all failures in a table. The page can also be opened for a node that has really failed, to
+// show the consequences.
+
+interface FailureControlProps {
+  readonly installation: PlannedInstallation
+  readonly failure: Failure | null
+  readonly onSelectFailure: (failure: Failure | null) => void
+}
+
+interface FailureTableProps {
+  readonly rows: readonly FailureRow[]
+  readonly selectedRow: FailureRow | undefined
+  readonly onSelectFailure: (failure: Failure | null) => void
+}
 
 export default function WhatIf(): React.JSX.Element {
   const readiness = useReadiness()
-  const probableInstallation = useInstallation()
-  const [failure, setFailure] = useFailure(probableInstallation)
-  // If a node has really failed, the virtual cluster was running, whatever the checks say.
+  const plannedInstallation = usePlannedInstallation()
+  const { failure, selectFailure } = useSimulatedFailure(plannedInstallation)
   const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
+  // If a node has really failed, the virtual cluster was running, whatever the checks say.
   const canSimulate = hasRealFailure || !isUnableToRun(readiness)
-  const installation = useMemo(() => {
-    if (!probableInstallation || !canSimulate) return null
-    // The pods of a running virtual cluster already have their nodes, so the worst case would usually be
+  const simulatedInstallation = useMemo(() => {
+    if (!plannedInstallation || !canSimulate) return null
+    // The pods of a running virtual cluster already have their nodes, so the worst placement would usually be
     // wrong.
-    return hasRealFailure ? probableInstallation : switchToWorstPlacement(probableInstallation)
-  }, [probableInstallation, canSimulate, hasRealFailure])
-  const rows = useMemo(() => (installation ? buildFailureTable(installation) : []), [installation])
-  // One row of the table may cover several failures.
-  const selectedRow =
-    failure && rows.find(({ covers }) => covers.some((covered) => isSameFailure(covered, failure)))
-  const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => {
-    document.title = messages.documentTitle()
-    heading.current?.focus()
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key === 'Escape' && !event.defaultPrevented && !document.querySelector('dialog[open]'))
-        closeWhatIf()
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  }, [])
-  function renderBody(): React.JSX.Element {
-    if (installation)
-      return (
-        <Simulation
-          {...{ installation, failure, rows }}
-          selectedRow={selectedRow ?? null}
-          onFailure={setFailure}
-        />
-      )
-    if (!isUnableToRun(readiness)) return <VerdictLine tone="plain">{messages.checking()}</VerdictLine>
-    return (
-      <div className={styles['blocked']}>
-        <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
-        <p>
-          {readiness.detail} {messages.cannotSimulateYet()}
-        </p>
-        <ButtonLink href="#findings">{messages.findings()}</ButtonLink>
-      </div>
-    )
-  }
+    return hasRealFailure ? plannedInstallation : switchToWorstPlacement(plannedInstallation)
+  }, [plannedInstallation, canSimulate, hasRealFailure])
+  const rows = useMemo(
+    () => (simulatedInstallation ? buildFailureTable(simulatedInstallation) : []),
+    [simulatedInstallation],
+  )
+  const selectedRow = failure ? findRowOfFailure(rows, failure) : undefined
+
+  const title = simulatedInstallation
+    ? formatFailureTitle(simulatedInstallation, failure, selectedRow?.title)
+    : whatIfMessages.defaultTitle()
+  const introduction = hasRealFailure
+    ? whatIfMessages.probablePlacementIntro()
+    : whatIfMessages.worstPlacementIntro()
   return (
     <div className={styles['view']}>
-      <header className={styles['head']}>
-        <div>
-          {/* The title is the answer, so screen readers announce its changes. An output element must not contain headings. */}
-          {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
-          <div role="status">
-            <h1 ref={heading} tabIndex={-1}>
-              {installation
-                ? formatFailureTitle(installation, failure, selectedRow?.title)
-                : messages.title()}
-            </h1>
-          </div>
-          {installation && (
-            <p>{hasRealFailure ? messages.probablePlacementIntro() : messages.worstPlacementIntro()}</p>
-          )}
-        </div>
-        <Button icon="close" onClick={closeWhatIf}>
-          {messages.close()}
-        </Button>
-      </header>
-      {renderBody()}
+      <PageHeader title={title} introduction={simulatedInstallation ? introduction : null} />
+      {simulatedInstallation ? (
+        <Simulation
+          installation={simulatedInstallation}
+          failure={failure}
+          rows={rows}
+          selectedRow={selectedRow}
+          onSelectFailure={selectFailure}
+        />
+      ) : (
+        <NoSimulationNotice readiness={readiness} />
+      )}
     </div>
   )
 }
 
-interface SimulationProps extends ScenarioProps, TableProps {}
+/** One row of the table may stand for several failures. */
+function findRowOfFailure(rows: readonly FailureRow[], failure: Failure): FailureRow | undefined {
+  return rows.find(({ covers: rowFailures }) =>
+    rowFailures.some((rowFailure) => isSameFailure(rowFailure, failure)),
+  )
+}
 
-function Simulation({ installation, failure, onFailure, ...table }: SimulationProps): React.JSX.Element {
-  const volumeSizes = formatDiskSizes(useWizard(selectFootprint))
-  const isNarrow = useIsNarrowScreen()
+interface PageHeaderProps {
+  readonly title: string
+  readonly introduction: string | null
+}
+
+/** Takes the focus when the page opens, and closes the page with its button or the Escape key. */
+function PageHeader({ title, introduction }: PageHeaderProps): React.JSX.Element {
+  const headingRef = useRef<HTMLHeadingElement>(null)
+  useEffect(() => {
+    document.title = whatIfMessages.documentTitle()
+    headingRef.current?.focus()
+    document.addEventListener('keydown', closeOnEscape)
+    return () => document.removeEventListener('keydown', closeOnEscape)
+  }, [])
+  return (
+    <header className={styles['head']}>
+      <div>
+        {/* The title states the outcome, so screen readers announce its changes. An output element must not contain headings. */}
+        {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
+        <div role="status">
+          <h1 ref={headingRef} tabIndex={-1}>
+            {title}
+          </h1>
+        </div>
+        {introduction !== null && <p>{introduction}</p>}
+      </div>
+      <Button icon="close" onClick={closeWhatIf}>
+        {whatIfMessages.close()}
+      </Button>
+    </header>
+  )
+}
+
+function closeOnEscape(event: KeyboardEvent): void {
+  if (event.key !== 'Escape' || event.defaultPrevented) return
+  const isDialogOpen = document.querySelector('dialog[open]') !== null
+  if (!isDialogOpen) closeWhatIf()
+}
+
+/** Says why nothing is simulated: the checks are still running, or the virtual cluster would not run. */
+function NoSimulationNotice({ readiness }: { readonly readiness: Readiness }): React.JSX.Element {
+  if (!isUnableToRun(readiness)) return <VerdictLine tone="plain">{whatIfMessages.checking()}</VerdictLine>
+  return (
+    <div className={styles['blocked']}>
+      <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
+      <p>
+        {readiness.detail} {whatIfMessages.cannotSimulateYet()}
+      </p>
+      <ButtonLink href="#findings">{whatIfMessages.findingsLink()}</ButtonLink>
+    </div>
+  )
+}
+
+/**
+ * Shows the grid of nodes beside the effects of the selected failure, and the table of all failures below.
+ */
+function Simulation({
+  installation,
+  failure,
+  rows,
+  selectedRow,
+  onSelectFailure,
+}: FailureControlProps & FailureTableProps): React.JSX.Element {
+  const footprint = useWizard(selectResourceFootprint)
+  const isNarrowScreen = useIsNarrowScreen()
   const topRef = useRef<HTMLDivElement>(null)
-  /** On phones, the answer is far above the table. */
-  const selectFailure = (next: Failure | null): void => {
-    onFailure(next)
-    if (isNarrow && next) topRef.current?.scrollIntoView({ block: 'start' })
+  const selectFromTable = (newFailure: Failure | null): void => {
+    onSelectFailure(newFailure)
+    // On phones, the effects are far above the table.
+    if (isNarrowScreen && newFailure) topRef.current?.scrollIntoView({ block: 'start' })
   }
   return (
     <div ref={topRef} className={styles['parts']}>
       <div className={styles['trial']}>
         <div className={styles['places']}>
-          <ZoneSwitches installation={installation} failure={failure} onFailure={onFailure} />
+          <ZoneSwitches installation={installation} failure={failure} onSelectFailure={onSelectFailure} />
           <PodGrid
             installation={installation}
             failure={failure}
-            onFailure={onFailure}
-            volumeSizes={volumeSizes}
-            large
+            onSelectFailure={onSelectFailure}
+            volumeSizesByWorkload={formatVolumeSizesByWorkload(footprint)}
+            isLarge
           />
-          <SchedulingAdvice />
+          <SpreadRuleAdvice />
         </div>
         <div className={styles['answer']}>
-          <FailureEffects installation={installation} failure={failure} />
-          <RunningClusters failure={failure} />
+          <EffectsOnPlannedCluster installation={installation} failure={failure} />
+          <EffectsOnRunningClusters failure={failure} />
         </div>
-        {failure && <RecoverySteps installation={installation} failure={failure} />}
+        {failure && <FailureRecoverySteps installation={installation} failure={failure} />}
       </div>
-      <FailureTable {...table} onFailure={selectFailure} />
+      <FailureTable rows={rows} selectedRow={selectedRow} onSelectFailure={selectFromTable} />
     </div>
   )
 }
 
-interface ScenarioProps {
-  readonly installation: PlannedInstallation
-  readonly failure: Failure | null
-}
-
-/** A switch for each zone, unless the zones are single nodes. */
+/** Offers a switch for each zone, unless the zones are single nodes. */
 function ZoneSwitches({
-  installation: { nodes, zones, totalNodeCount },
+  installation,
   failure,
-  onFailure,
-}: ScenarioProps & Pick<TableProps, 'onFailure'>): React.JSX.Element | null {
+  onSelectFailure,
+}: FailureControlProps): React.JSX.Element | null {
+  const { nodes, zones, totalNodeCount } = installation
   const isEachZoneOneNode = zones.length === totalNodeCount
   if (zones.length < 2 || isEachZoneOneNode) return null
   const failedNodeNames = failure ? listFailedNodes(failure) : []
   return (
     <div className={styles['zones']}>
       {zones.map((zone) => {
-        const names = nodes.filter((node) => node.zone === zone.name).map(({ name }) => name)
+        const zoneNodeNames = nodes.filter((node) => node.zone === zone.name).map(({ name }) => name)
+        const hasZoneFailed = zoneNodeNames.every((name) => failedNodeNames.includes(name))
         return (
           <Button
             key={zone.name}
             size="small"
-            aria-pressed={names.every((name) => failedNodeNames.includes(name))}
-            onClick={() => onFailure(toggleFailedNodes(failure, names))}
+            aria-pressed={hasZoneFailed}
+            onClick={() => onSelectFailure(toggleFailedNodes(failure, zoneNodeNames))}
           >
-            {messages.zoneAndNodes(zone.name, zone.nodeCount)}
+            {messages.zoneWithNodeCount(zone.name, zone.nodeCount)}
           </Button>
         )
       })}
@@ -184,149 +223,20 @@ function ZoneSwitches({
 }
 
 /**
- * Explains missing scheduling rules and adds them. It judges the probable placement, which shows whether a
- * rule can help.
+ * Lists all failures, with a column for each of their effects, such as on the API or on DNS. Selecting a row
+ * simulates its failure.
  */
-function SchedulingAdvice(): React.JSX.Element | null {
-  const installation = useInstallation()
-  const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
-  const unprotectedDomain = installation && findDomainWithoutSpreadRule(installation)
-  if (!unprotectedDomain) return null
-  const { workloads, nodes } = installation
-  const hasZoneRule = workloads.some(({ placementRules }) =>
-    placementRules.some((rule) => rule.isRequired && rule.domainKind === 'zone'),
-  )
-  const describeReason = (): string => {
-    if (workloads.some((workload) => isBlockedByTaintedNodes(workload, nodes))) return messages.taintedNodes()
-    return unprotectedDomain === 'zone' && hasZoneRule
-      ? messages.zoneVanishes()
-      : messages.noRule[unprotectedDomain]()
-  }
-  const addRule = (): void => {
-    const { config, view } = getWizardState()
-    dispatchEdit(buildSpreadRulePatch(unprotectedDomain, installation, config, view.effective))
-  }
-  return (
-    <p className={styles['advice']}>
-      <Icon name="warning" size={15} />
-      <span>{describeReason()}</span>
-      {hasRealFailure ? (
-        <span>{messages.addRuleLater()}</span>
-      ) : (
-        <Button variant="link" onClick={addRule}>
-          {messages.addRule()}
-        </Button>
-      )}
-    </p>
-  )
-}
-
-/** Lists the parts of the virtual cluster, and whether each still works after the failure. */
-const FailureEffects = ({ installation, failure }: ScenarioProps): React.JSX.Element => (
-  <section className={styles['result']} aria-label={messages.stillWorks()}>
-    <dl>
-      {describeFailureEffects(installation, failure).map(({ about, title: name, tone, text }) => (
-        <Answer key={about} name={name} tone={tone} text={text} />
-      ))}
-    </dl>
-  </section>
-)
-
-interface AnswerProps {
-  readonly name: string
-  readonly tone: 'ok' | 'warning' | 'error'
-  readonly text: string
-}
-
-const Answer = ({ name, tone, text }: AnswerProps): React.JSX.Element => (
-  <div>
-    <dt className={styles[tone]}>
-      <Icon name={tone === 'ok' ? 'check' : tone} size={15} />
-      <span>{name}</span>
-    </dt>
-    <dd>{text}</dd>
-  </div>
-)
-
-const tones = {
-  down: 'error',
-  unknown: 'warning',
-  partly: 'warning',
-  works: 'ok',
-} as const satisfies Readonly<Record<RunningOutcome['state'], string>>
-
-/**
- * Shows how the failure affects the virtual clusters that already run on the host, according to the pasted
- * kubectl output.
- */
-function RunningClusters({ failure }: Pick<ScenarioProps, 'failure'>): React.JSX.Element | null {
-  const host = useWizard(({ config }) => config.host)
-  const outcomes = host && predictRunningOutcomes(host, new Set(failure ? listFailedNodes(failure) : []))
-  if (!outcomes) return null
-  return (
-    <section className={styles['result']} aria-label={messages.runningClusters()}>
-      <h2>{messages.runningClusters()}</h2>
-      <dl>
-        {outcomes.map(({ namespace, name, state, text }) => (
-          <Answer key={`${namespace}/${name}`} name={name} tone={tones[state]} text={text} />
-        ))}
-      </dl>
-    </section>
-  )
-}
-
-function RecoverySteps({
-  installation,
-  failure,
-}: ScenarioProps & { readonly failure: Failure }): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  // The commands have the placeholder NODE, which is replaced if a real node has failed.
-  const node = useWhatIfState((state) => state.realFailedNodeName) ?? 'NODE'
-  const steps = listRecoverySteps(installation, failure, pickStatedReleaseFields(config)).map(
-    ({ text, command }) => ({
-      text,
-      command: command?.replace(/\bNODE\b/, node),
-    }),
-  )
-  return (
-    <section className={styles['steps']}>
-      <h2>{messages.toDo()}</h2>
-      {steps.length === 0 && <p>{messages.nothingToDo()}</p>}
-      {steps.length > 0 && (
-        <ol>
-          {steps.map(({ text, command }) => (
-            <li key={text}>
-              {text}
-              {command && (
-                <span className={styles['command']}>
-                  <code>{command}</code>
-                  <CopyButton getText={() => command} contentName={command} />
-                </span>
-              )}
-            </li>
-          ))}
-        </ol>
-      )}
-    </section>
-  )
-}
-
-interface TableProps {
-  readonly rows: readonly FailureRow[]
-  readonly selectedRow: FailureRow | null
-  readonly onFailure: (failure: Failure | null) => void
-}
-
-/** All failures. Selecting a row has the same effect as clicking in the diagram. */
-function FailureTable({ rows, selectedRow, onFailure }: TableProps): React.JSX.Element {
+function FailureTable({ rows, selectedRow, onSelectFailure }: FailureTableProps): React.JSX.Element {
+  // All rows have the same effects in the same order, so the first row supplies the column titles.
+  const columnTitles = rows[0]?.answers.map(({ title }) => title) ?? []
   return (
     <section className={styles['all']}>
-      <table aria-label={messages.allFailures()}>
+      <table aria-label={whatIfMessages.allFailures()}>
         <thead>
           <tr>
-            <th scope="col">{messages.whatFails()}</th>
-            {rows[0]?.answers.map(({ about, title }) => (
-              <th key={about} scope="col">
+            <th scope="col">{whatIfMessages.whatFails()}</th>
+            {columnTitles.map((title) => (
+              <th key={title} scope="col">
                 {title}
               </th>
             ))}
@@ -336,20 +246,23 @@ function FailureTable({ rows, selectedRow, onFailure }: TableProps): React.JSX.E
           {rows.map((row) => (
             <tr key={row.title} aria-current={row === selectedRow ? 'true' : undefined}>
               <th scope="row">
-                <button type="button" onClick={() => onFailure(row === selectedRow ? null : row.failure)}>
+                <button
+                  type="button"
+                  onClick={() => onSelectFailure(row === selectedRow ? null : row.failure)}
+                >
                   {row.title}
                 </button>
               </th>
-              {row.answers.map(({ about, title, tone, cell }) => (
-                <td key={about} className={classNames(styles[tone])} data-title={title}>
-                  {cell}
+              {row.answers.map((effect) => (
+                <td key={effect.about} className={classNames(styles[effect.tone])} data-title={effect.title}>
+                  {effect.cell}
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      <small>{messages.notCovered()}</small>
+      <small>{whatIfMessages.simulationLimits()}</small>
     </section>
   )
 }

@@ -13,120 +13,131 @@ import { locateFinding } from '../base/routing/place-finding.ts'
 import { getWizardState, useWizard, selectValuesText, type WizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 
-// Finds out why the values file does not work, for the headline of the diagram.
+// Finds out why the values file does not work, for the headline of the diagram. Either its text cannot be
+// parsed, or a rule reports an error in its values.
 
 export interface FileProblem {
-  /** Null if the reason is not in one line. */
+  /** Null if the problem is not in one line. */
   readonly line: number | null
-  readonly reason: string
-  /** A short form of the reason. It is set if the editor shows the full reason at that line. */
-  readonly shortReason?: string
+  readonly message: string
+  /** Errors in the values also have a short message, because the editor already shows the full one. */
+  readonly shortMessage?: string
   /** True if the text cannot be parsed, so that the page still has the last valid values. */
   readonly isUnparsable: boolean
   /** If copying has damaged the text, this is the repaired text. */
   readonly repairedText?: string
 }
 
-/**
- * The first error in the values. Team rules and harmful changes to a running cluster do not count: the
- * diagram is still correct with them.
- */
-function findFirstValuesError({ view }: WizardState): Finding | undefined {
-  // For a running cluster (`changes`), only errors with which Helm rejects the values are reported.
-  if (view.runningChanges && view.helmRejections.length === 0) return undefined
-  return listActionableFindings(view).find(
-    ({ severity, teamName, paths }) =>
-      severity === 'error' && teamName === undefined && !paths.some((path) => isShownByDiagram(path, view)),
-  )
-}
+/** While the user types, the file is often wrong for a moment. A problem is shown only after this pause. */
+const typingPauseMs = 700
+
+/** This many characters fit beside the line number on a laptop. */
+const maxShortMessageLength = 44
 
 const schedulingKeyPattern = /^(replicas|affinity|topologySpreadConstraints|nodeSelector)$/
+/** Matches the text up to the first colon, including it and the space after it. */
+const textUpToColonPattern = /^.+?: /
+/** Matches the colon or full stop that ends a clause, but not the dot in `sync.toHost`. */
+const clauseEndPattern = /[:.] |\.$/
+
+/** Checks whether the text cannot be parsed, or has values that Helm rejects or that will not start. */
+export function isValuesFileFaulty(state: WizardState): boolean {
+  const isUnparsable = state.config.invalidText !== null
+  return isUnparsable || state.view.helmRejections.length > 0 || findFirstValuesError(state) !== undefined
+}
 
 /**
- * Whether the drawing itself shows the fault of a setting: pods without a node (a `shortage` of nodes), or a
- * component without pods.
+ * Returns the problem of the file, or null if it has none. The result is updated only when the user pauses,
+ * so it may lag behind their typing.
  */
-function isShownByDiagram(path: Path, { effective, nodeShortage }: WizardState['view']): boolean {
+export function useFileProblem(): FileProblem | null {
+  const configWithProblem = useWizard((state) => (isValuesFileFaulty(state) ? state.config : null))
+  const [problem, setProblem] = useState<FileProblem | null>(null)
+  useEffect(() => {
+    let isCancelled = false
+    const updateProblem = async (): Promise<void> => {
+      if (!configWithProblem) return setProblem(null)
+      const { invalidText } = configWithProblem
+      if (invalidText === null) return setProblem(describeValuesProblem(getWizardState()))
+      const syntaxProblem = await describeSyntaxProblem(invalidText)
+      if (!isCancelled) setProblem(syntaxProblem)
+    }
+    const timer = setTimeout(() => void updateProblem(), configWithProblem ? typingPauseMs : 0)
+    return () => {
+      isCancelled = true
+      clearTimeout(timer)
+    }
+  }, [configWithProblem])
+  if (!configWithProblem) return null
+  // Hide an outdated problem of the wrong kind, such as a syntax error in text that now parses.
+  const isUnparsable = configWithProblem.invalidText !== null
+  return problem?.isUnparsable === isUnparsable ? problem : null
+}
+
+/**
+ * Returns the first error that makes the diagram wrong. A broken team rule does not, and neither does an
+ * error that the diagram can show.
+ */
+function findFirstValuesError({ view }: WizardState): Finding | undefined {
+  // The errors of a running cluster may concern the change and not the new values. So they are ignored,
+  // unless Helm rejects the values.
+  const isChangingRunningCluster = Boolean(view.runningChanges)
+  if (isChangingRunningCluster && view.helmRejections.length === 0) return undefined
+  return listActionableFindings(view).find(({ severity, teamName, paths }) => {
+    const isTeamRule = teamName !== undefined
+    if (severity !== 'error' || isTeamRule) return false
+    return !paths.some((path) => canDiagramShowError(path, view))
+  })
+}
+
+/** The diagram can show pods that find no node, and a component that has 0 replicas. */
+function canDiagramShowError(path: Path, { effective, nodeShortage }: WizardState['view']): boolean {
   if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
   return path.at(-1) === 'replicas' && getAtPath(effective, path) === 0
 }
 
-/** Whether the text cannot be read, or has values that are rejected or will not start. */
-export const isValuesFileFaulty = (state: WizardState): boolean =>
-  state.config.invalidText !== null ||
-  state.view.helmRejections.length > 0 ||
-  findFirstValuesError(state) !== undefined
-
 /**
- * How long a file must stay faulty before the page says why, in milliseconds. While typing, it is often
- * faulty for a moment.
+ * Describes the first error in the values. Returns null if there is none, or if it has no line in the file.
  */
-const pauseMs = 700
-
-/**
- * The problem of the file; null if it has none, or the user is still typing. Once reported, it stays until
- * the next pause.
- */
-export function useFileProblem(): FileProblem | null {
-  const faultyConfig = useWizard((state) => (isValuesFileFaulty(state) ? state.config : null))
-  const [problem, setProblem] = useState<FileProblem | null>(null)
-  useEffect(() => {
-    let isLatest = true
-    const updateProblem = async (): Promise<void> => {
-      let foundProblem: FileProblem | null = null
-      if (faultyConfig)
-        foundProblem =
-          faultyConfig.invalidText === null
-            ? describeValuesProblem(getWizardState())
-            : await describeSyntaxProblem(faultyConfig.invalidText)
-      if (isLatest) setProblem(foundProblem)
-    }
-    const timer = setTimeout(() => void updateProblem(), faultyConfig ? pauseMs : 0)
-    return () => {
-      isLatest = false
-      clearTimeout(timer)
-    }
-  }, [faultyConfig])
-  if (!faultyConfig) return null
-  // The problem is updated with a delay. Hide it if it is of the wrong kind, such as a syntax error in text
-  // that now parses.
-  const isUnparsable = faultyConfig.invalidText !== null
-  return problem?.isUnparsable === isUnparsable ? problem : null
-}
-
 function describeValuesProblem(state: WizardState): FileProblem | null {
   const error = findFirstValuesError(state)
-  const line =
-    error && locateFinding(createYamlLocator(toEditorText(selectValuesText(state))), error)?.startLine
-  return error && line
-    ? { line, reason: error.message, shortReason: shortenMessage(error), isUnparsable: false }
-    : null
+  if (!error) return null
+  const editorText = toEditorText(selectValuesText(state))
+  const yamlLocator = createYamlLocator(editorText)
+  const line = locateFinding(yamlLocator, error)?.startLine
+  if (!line) return null
+  return { line, message: error.message, shortMessage: shortenMessage(error), isUnparsable: false }
 }
 
-/** How many characters fit beside the line number on a laptop. */
-const maxShortReasonChars = 44
-
-/** The first clause of a message, or the title of its rule if that is too long. */
+/**
+ * Returns the first clause of a finding's message, or its title if that clause is too long or a single word.
+ */
 function shortenMessage({ rule, message, title, paths }: Finding): string {
-  if (rule === 'value-key-unknown') return messages.unknownSetting(paths[0]?.at(-1) ?? '')
-  // These messages start with the field and the object, which the line number already identifies.
-  const reason = rule.startsWith('kubernetes-') ? message.replace(/^.+?: /, '') : message
-  // The first clause ends at a colon or a full stop. A single word would say too little.
-  const [clause = ''] = reason.split(/[:.] |\.$/)
-  return clause.includes(' ') && clause.length <= maxShortReasonChars ? clause : title
+  if (rule === 'value-key-unknown') {
+    const unknownKey = paths[0]?.at(-1) ?? ''
+    return messages.unknownSetting(unknownKey)
+  }
+  // The messages of these rules start with the field and the object, which the line number already
+  // identifies.
+  const mainText = rule.startsWith('kubernetes-') ? message.replace(textUpToColonPattern, '') : message
+  const [firstClause = ''] = mainText.split(clauseEndPattern)
+  const hasSeveralWords = firstClause.includes(' ')
+  return hasSeveralWords && firstClause.length <= maxShortMessageLength ? firstClause : title
 }
 
+/** Names the damage that copying has done to the text, if there is any, and otherwise the parser's error. */
 async function describeSyntaxProblem(invalidText: string): Promise<FileProblem | null> {
-  const parsed = readValues(invalidText)
-  if (parsed.ok) return null
-  // If the import code cannot be loaded, the parser's message is used.
-  const cleanUp = await import('../../core/exchange/import/import-text.ts')
+  const parseResult = readValues(invalidText)
+  if (parseResult.ok) return null
+  const repairResult = await import('../../core/exchange/import/import-text.ts')
     .then(({ cleanPastedText }) => cleanPastedText(invalidText))
+    // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)
-  // `question` is set if the text cannot be repaired without asking, and `damage` lists what was repaired.
-  if (cleanUp?.question) return { line: null, reason: cleanUp.question.message, isUnparsable: true }
-  const [damage] = cleanUp?.damage ?? []
-  return damage && cleanUp
-    ? { line: null, reason: damage.message, isUnparsable: true, repairedText: cleanUp.file }
-    : { line: parsed.line, reason: getYamlErrorReason(parsed), isUnparsable: true }
+  if (repairResult) {
+    const { question: questionForUser, damage: repairedDamages, file: repairedText } = repairResult
+    if (questionForUser) return { line: null, message: questionForUser.message, isUnparsable: true }
+    const [firstDamage] = repairedDamages
+    if (firstDamage) return { line: null, message: firstDamage.message, isUnparsable: true, repairedText }
+  }
+  return { line: parseResult.line, message: getYamlErrorReason(parseResult), isUnparsable: true }
 }

@@ -10,38 +10,90 @@ import {
   type WorstCaseVerdict,
 } from '../../core/cluster/failures/index.ts'
 import type { Readiness } from '../../core/index.ts'
-import { describeFailedNodes } from './installation.ts'
+import { describeFailedNodes } from './failure-titles.ts'
 import { messages } from './messages.ts'
 
 // Chooses the headline of the pod diagram, with and without a simulated failure.
 
-export type PictureHeadline = Pick<Readiness, 'tone' | 'title'>
+export type DiagramHeadline = Pick<Readiness, 'tone' | 'title'>
 
-/**
- * Checks whether the virtual cluster would not run as drawn: Helm rejects it (`refused`), it would not work
- * (`broken`), pods find no node (`unplaced`), or required values are missing (`unfilled`). In that case,
- * failures are not simulated.
- */
-export const isUnableToRun = ({ state }: Readiness): boolean =>
-  state === 'refused' || state === 'broken' || state === 'unplaced' || state === 'unfilled'
-
-/**
- * The headline says what is down, or why the virtual cluster would not run, or else what happens if a node
- * fails. A risk whose warning is muted gets no colour.
- */
-export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCaseVerdict): PictureHeadline {
-  if (worstCase.tone === 'error' && readiness.state !== 'refused') return worstCase
-  if (isUnableToRun(readiness)) return readiness
-  return worstCase.tone === 'warning' && readiness.state !== 'warnings'
-    ? { ...worstCase, tone: 'plain' }
-    : worstCase
+interface NodeFailureTexts extends DiagramHeadline {
+  /** The line below the diagram. */
+  readonly detail: string
 }
 
 interface LostQuorum {
-  readonly part: SimulatedComponent
+  /** The component that runs etcd: its own pods, or the control plane if etcd is embedded. */
+  readonly component: SimulatedComponent
   readonly runningMembers: number
   readonly totalMembers: number
   readonly neededMembers: number
+}
+
+const statesUnableToRun: ReadonlySet<Readiness['state']> = new Set([
+  'refused', // Helm rejects the values.
+  'broken', // Helm installs them, but they would not work.
+  'unplaced', // Some pods find no node.
+  'unfilled', // Required values are missing.
+])
+
+/** Checks whether the virtual cluster would not run as drawn. In that case, failures are not simulated. */
+export function isUnableToRun(readiness: Readiness): boolean {
+  return statesUnableToRun.has(readiness.state)
+}
+
+/**
+ * Chooses the headline while no failure is simulated. Both arguments have a tone and a title that can serve
+ * as one.
+ * @param readiness sums up the checks of the values, such as `2 errors`
+ * @param worstCase says which failures the pods survive in their worst placement
+ */
+export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCaseVerdict): DiagramHeadline {
+  const isDownWithoutFailure = worstCase.tone === 'error'
+  const isRejectedByHelm = readiness.state === 'refused'
+  if (isDownWithoutFailure && !isRejectedByHelm) return worstCase
+  if (isUnableToRun(readiness)) return readiness
+
+  // If the checks report no warning, as when the user has accepted it, the risk is named without a colour.
+  const isRisky = worstCase.tone === 'warning'
+  const hasReportedWarnings = readiness.state === 'warnings'
+  if (isRisky && !hasReportedWarnings) return { ...worstCase, tone: 'plain' }
+  return worstCase
+}
+
+/** Returns the headline and the line below the diagram while nodes are down. */
+export function describeNodeFailure(installation: PlannedInstallation, failure: Failure): NodeFailureTexts {
+  const { api, dns } = predictFailureOutcome(installation, failure)
+  const failedNames = describeFailedNodes(installation, failure).text
+  const headlines = messages.nodeFailureHeadlines
+  const isDataLost = api.state === 'lost'
+  const isDnsDown = dns.state === 'down'
+
+  if (isDataLost)
+    return { tone: 'error', title: headlines.dataLost(failedNames), detail: messages.podsDeleted() }
+  if (api.state === 'down') {
+    const reason = explainWhyApiIsDown(installation, failure)
+    const detail = isDnsDown ? `${reason} ${messages.dnsDownToo()}` : reason
+    return { tone: 'error', title: headlines.apiDown(failedNames), detail }
+  }
+
+  const detail = `${messages.podsKeepRunning()} ${messages.restoreNodeHint()}`
+  // With private nodes, DNS does not run on the host cluster, so a failed host node cannot affect it.
+  if (isDnsDown && !installation.hasPrivateNodes) {
+    return { tone: 'error', title: headlines.dnsDown(failedNames), detail }
+  }
+  const interruptionSecondsRange = api.seconds
+  if (!interruptionSecondsRange) return { tone: 'ok', title: headlines.apiWorks(failedNames), detail }
+  const [, maxSeconds] = interruptionSecondsRange
+  return { tone: 'ok', title: headlines.apiRecovers(failedNames, maxSeconds), detail }
+}
+
+function explainWhyApiIsDown(installation: PlannedInstallation, failure: Failure): string {
+  const lostQuorum = findLostQuorum(installation, failure)
+  if (lostQuorum)
+    return messages.noQuorum(lostQuorum.runningMembers, lostQuorum.totalMembers, lostQuorum.neededMembers)
+  const apiEffect = describeFailureEffects(installation, failure).find((effect) => effect.about === 'api')
+  return `${apiEffect?.text}.`
 }
 
 /** Counts the etcd members if failed nodes leave too few of them for a quorum; otherwise returns null. */
@@ -49,40 +101,22 @@ export function findLostQuorum(
   { nodes, workloads }: PlannedInstallation,
   failure: Failure,
 ): LostQuorum | null {
-  const store = workloads.find(({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1)
-  if (!store || !('nodes' in failure)) return null
-  const runningMembers = placePods(nodes, workloads).filter(
-    ({ workload, node }) => workload === store && node && !listFailedNodes(failure).includes(node.name),
-  ).length
-  const neededMembers = countPodsNeededForApi(store)
-  return runningMembers < neededMembers
-    ? { part: store.component, runningMembers, totalMembers: store.replicaCount, neededMembers }
-    : null
-}
+  // Only etcd spreads the data over several replicas.
+  const etcdWorkload = workloads.find(
+    ({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1,
+  )
+  const isNodeFailure = 'nodes' in failure
+  if (!etcdWorkload || !isNodeFailure) return null
 
-/** The headline and the last line of the diagram while nodes are down. */
-export function describeNodeFailure(
-  installation: PlannedInstallation,
-  failure: Failure,
-): PictureHeadline & { readonly detail: string } {
-  const { api, dns } = predictFailureOutcome(installation, failure)
-  const { text: failedNames } = describeFailedNodes(installation, failure)
-  if (api.state === 'lost')
-    return { tone: 'error', title: messages.withoutNodes.lost(failedNames), detail: messages.podsDeleted() }
-  if (api.state === 'down') {
-    const quorum = findLostQuorum(installation, failure)
-    const reason = quorum
-      ? messages.noQuorum(quorum.runningMembers, quorum.totalMembers, quorum.neededMembers)
-      : `${describeFailureEffects(installation, failure)[0]?.text}.`
-    const detail = dns.state === 'down' ? `${reason} ${messages.dnsDown()}` : reason
-    return { tone: 'error', title: messages.withoutNodes.down(failedNames), detail }
+  const failedNodeNames = listFailedNodes(failure)
+  const etcdPods = placePods(nodes, workloads).filter(({ workload }) => workload === etcdWorkload)
+  const runningPods = etcdPods.filter(({ node }) => node && !failedNodeNames.includes(node.name))
+  const quorumSize = countPodsNeededForApi(etcdWorkload)
+  if (runningPods.length >= quorumSize) return null
+  return {
+    component: etcdWorkload.component,
+    runningMembers: runningPods.length,
+    totalMembers: etcdWorkload.replicaCount,
+    neededMembers: quorumSize,
   }
-  const detail = `${messages.podsKeepRunning()} ${messages.clickAgain()}`
-  if (dns.state === 'down' && !installation.hasPrivateNodes)
-    return { tone: 'error', title: messages.withoutNodes.dns(failedNames), detail }
-  // `seconds` is the range of time in which the API recovers, if it is interrupted. The upper end is shown.
-  const title = api.seconds
-    ? messages.withoutNodes.partly(failedNames, api.seconds[1])
-    : messages.withoutNodes.works(failedNames)
-  return { tone: 'ok', title, detail }
 }

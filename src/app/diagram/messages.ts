@@ -2,35 +2,39 @@ import { t } from '../../i18n/index.ts'
 
 // The texts of the pod diagram, the "What if" page and the footprint dialog.
 
-/** Nodes without a known name are numbered. */
-export const isNumberedNode = (name = ''): boolean => /^\d+$/.test(name)
-
 export const messages = {
+  // These texts frame the diagram.
   diagramLabel: () => t`What will run`,
-  checking: () => t`Checking…`,
-  cannotSimulateYet: () => t`Failures can be simulated once this is resolved.`,
-  findings: () => t`Findings`,
-  whatIf: () => t`What if…`,
-  line: (line: number) => t`Line ${line}`,
+  whatIfLink: () => t`What if…`,
+  lineNumber: (line: number) => t`Line ${line}`,
   unknownSetting: (key: string) => t`"${key}" is not a setting`,
-  lastWorking: () => t`The last file that worked.`,
-  restoreFile: () => t`Restore the last valid file`,
-  cleanUp: () => t`Clean up the copied text`,
-  unmetFailuresCaption: (answer: string) => t`${answer}: this is the worst placement that your rules allow.`,
+  showsLastWorkingFile: () => t`The last file that worked.`,
+  restoreValidFile: () => t`Restore the last valid file`,
+  cleanUpCopiedText: () => t`Clean up the copied text`,
   worstPlacementCaption: () => t`The worst placement that your rules allow.`,
+  /** The argument names the failures that the pods are meant to survive, but do not. */
+  missedGoalCaption: (missedGoalText: string) =>
+    t`${missedGoalText}: this is the worst placement that your rules allow.`,
+  footprint: () => t`Footprint`,
+  explainFootprint: () => t`Explain these figures`,
+  clickNodeHint: () => t`Click a node to fail it.`,
+  failZoneHint: () => t`Fail a zone:`,
+  failZoneButton: (zone: string) => t`Fail zone ${zone}`,
 
-  node: (name: string) => (isNumberedNode(name) ? t`Node ${name}` : name),
+  // These texts label the grid of nodes and pods. A node whose name is unknown has a number.
+  numberedNode: (nodeNumber: string) => t`Node ${nodeNumber}`,
+  numberedNodeInZone: (nodeNumber: string, zone: string) => t`Zone ${zone} · node ${nodeNumber}`,
+  namedNodeInZone: (nodeName: string, zone: string) => t`${nodeName} · zone ${zone}`,
   nodePrefix: () => t`Node`,
-  zoneAndNode: (zone: string, node: string) =>
-    isNumberedNode(node) ? t`Zone ${zone} · node ${node}` : t`${node} · zone ${zone}`,
-  zoneAndNodes: (zone: string, nodes: number) =>
-    nodes === 1 ? t`Zone ${zone} · 1 node` : t`Zone ${zone} · ${nodes} nodes`,
+  zoneWithNodeCount: (zone: string, nodeCount: number) =>
+    nodeCount === 1 ? t`Zone ${zone} · 1 node` : t`Zone ${zone} · ${nodeCount} nodes`,
   moreNodes: (count: number) => (count === 1 ? t`1 more node` : t`${count} more nodes`),
-  pending: () => t`Pending`,
-  nodeButtonLabel: (place: string, pods: string) => t`${place}: ${pods}. Switch off`,
-  empty: () => t`empty`,
-  down: () => t`down`,
-  drained: () => t`drained`,
+  pendingColumn: () => t`Pending`,
+  externalStoreColumn: () => t`External`,
+  nodeButtonLabel: (nodeTitle: string, podList: string) => t`${nodeTitle}: ${podList}. Switch off`,
+  nodeEmpty: () => t`empty`,
+  nodeDown: () => t`down`,
+  nodeDrained: () => t`drained`,
   componentNames: {
     controlPlane: () => t`Control plane`,
     etcd: () => 'etcd',
@@ -38,113 +42,116 @@ export const messages = {
     workloads: () => t`Workloads`,
     database: () => t`Database`,
   },
-  external: () => t`External`,
-
-  moves: () => t`moves`,
-  stuck: () => t`stuck`,
-  waits: () => t`pending`,
-  restarts: () => t`restarts`,
-  volumeLost: () => t`volume lost`,
-
-  withoutNodes: {
-    works: (what: string) => t`Without ${what}, the API keeps working`,
-    partly: (what: string, seconds: number) => t`Without ${what}, the API recovers within ${seconds} s`,
-    down: (what: string) => t`Without ${what}, the API is down`,
-    dns: (what: string) => t`Without ${what}, DNS is down`,
-    lost: (what: string) => t`Without ${what}, all data is lost`,
+  podAfterFailure: {
+    moves: () => t`moves`,
+    stuck: () => t`stuck`,
+    pending: () => t`pending`,
+    restarts: () => t`restarts`,
+    volumeLost: () => t`volume lost`,
   },
-  noQuorum: (left: number, members: number, needed: number) =>
-    t`etcd has ${left} of ${members} members, and needs ${needed}.`,
-  dnsDown: () => t`DNS is down too.`,
+
+  // These texts describe a simulated failure. `failedNames` is a phrase such as `nodes 1 and 2`.
+  nodeFailureHeadlines: {
+    apiWorks: (failedNames: string) => t`Without ${failedNames}, the API keeps working`,
+    apiRecovers: (failedNames: string, seconds: number) =>
+      t`Without ${failedNames}, the API recovers within ${seconds} s`,
+    apiDown: (failedNames: string) => t`Without ${failedNames}, the API is down`,
+    dnsDown: (failedNames: string) => t`Without ${failedNames}, DNS is down`,
+    dataLost: (failedNames: string) => t`Without ${failedNames}, all data is lost`,
+  },
+  noQuorum: (runningMembers: number, totalMembers: number, neededMembers: number) =>
+    t`etcd has ${runningMembers} of ${totalMembers} members, and needs ${neededMembers}.`,
+  dnsDownToo: () => t`DNS is down too.`,
   podsKeepRunning: () => t`Running pods keep running.`,
   podsDeleted: () => t`Running pods are deleted.`,
-  footprint: () => t`Footprint`,
-  explainFootprint: () => t`Explain these figures`,
-  clickAgain: () => t`Click the node to restore it.`,
-  clickZone: () => t`Fail a zone:`,
-  failZone: (zone: string) => t`Fail zone ${zone}`,
-  clickNode: () => t`Click a node to fail it.`,
-
-  runningClusters: () => t`Running virtual clusters`,
-  title: () => t`What if something fails?`,
-  documentTitle: () => t`What if something fails? - vCluster Wizard`,
-  worstPlacementIntro: () =>
-    t`A simulation of the worst placement that your rules allow. Click one or more nodes to fail them.`,
-  probablePlacementIntro: () =>
-    t`A simulation of the probable placement. Click one or more nodes to fail them.`,
-  oneFailureTitle: {
-    keeps: (what: string) => t`If ${what} fails, the API keeps working`,
-    stops: (what: string) => t`If ${what} fails, the API stops`,
-    loses: (what: string) => t`If ${what} fails, all data is lost`,
-  },
-  severalFailuresTitle: {
-    keeps: (what: string) => t`If ${what} fail, the API keeps working`,
-    stops: (what: string) => t`If ${what} fail, the API stops`,
-    loses: (what: string) => t`If ${what} fail, all data is lost`,
-  },
-  otherFailureTitle: {
-    keeps: (what: string) => t`${what}: the API keeps working`,
-    stops: (what: string) => t`${what}: the API stops`,
-    loses: (what: string) => t`${what}: all data is lost`,
-  },
-  close: () => t`Close`,
+  restoreNodeHint: () => t`Click the node to restore it.`,
   oneNode: (name: string) => t`node ${name}`,
   severalNodes: (names: string) => t`nodes ${names}`,
   oneZone: (name: string) => t`zone ${name}`,
   severalZones: (names: string) => t`zones ${names}`,
-  and: (names: string, last: string) => t`${names} and ${last}`,
-  noRule: {
+  joinWithAnd: (firstNames: string, lastName: string) => t`${firstNames} and ${lastName}`,
+}
+
+export const whatIfMessages = {
+  defaultTitle: () => t`What if something fails?`,
+  documentTitle: () => t`What if something fails? - vCluster Wizard`,
+  titlesForOneNodeOrZone: {
+    apiWorks: (failedName: string) => t`If ${failedName} fails, the API keeps working`,
+    apiDown: (failedName: string) => t`If ${failedName} fails, the API stops`,
+    dataLost: (failedName: string) => t`If ${failedName} fails, all data is lost`,
+  },
+  titlesForSeveralNodesOrZones: {
+    apiWorks: (failedNames: string) => t`If ${failedNames} fail, the API keeps working`,
+    apiDown: (failedNames: string) => t`If ${failedNames} fail, the API stops`,
+    dataLost: (failedNames: string) => t`If ${failedNames} fail, all data is lost`,
+  },
+  titlesForOtherFailure: {
+    apiWorks: (failureName: string) => t`${failureName}: the API keeps working`,
+    apiDown: (failureName: string) => t`${failureName}: the API stops`,
+    dataLost: (failureName: string) => t`${failureName}: all data is lost`,
+  },
+  worstPlacementIntro: () =>
+    t`A simulation of the worst placement that your rules allow. Click one or more nodes to fail them.`,
+  probablePlacementIntro: () =>
+    t`A simulation of the probable placement. Click one or more nodes to fail them.`,
+  close: () => t`Close`,
+  checking: () => t`Checking…`,
+  cannotSimulateYet: () => t`Failures can be simulated once this is resolved.`,
+  findingsLink: () => t`Findings`,
+
+  noSpreadRule: {
     node: () =>
       t`No rule keeps the pods on different nodes. After an upgrade of the nodes, they may run on the same one.`,
     zone: () =>
       t`No rule keeps the pods in different zones. After an upgrade of the nodes, they may run in the same one.`,
   },
-  taintedNodes: () =>
+  taintedNodesBlockPods: () =>
     t`If the host has tainted nodes, the spread rule counts them as empty, and some pods stay Pending.`,
-  zoneVanishes: () =>
+  podMayLeaveZone: () =>
     t`While the only node of a zone is replaced, its pod may move to another zone, and it stays there.`,
-  addRule: () => t`Add a rule`,
-  addRuleLater: () => t`Add a rule once all pods run again, because it restarts them.`,
-  stillWorks: () => t`What still works`,
-  toDo: () => t`What to do if it happens`,
-  nothingToDo: () => t`Nothing. It recovers by itself.`,
+  addSpreadRule: () => t`Add a rule`,
+  addSpreadRuleLater: () => t`Add a rule once all pods run again, because it restarts them.`,
+
+  whatStillWorks: () => t`What still works`,
+  runningClusters: () => t`Running virtual clusters`,
+  recoveryHeading: () => t`What to do if it happens`,
+  recoversByItself: () => t`Nothing. It recovers by itself.`,
   allFailures: () => t`All failures at a glance`,
-  notCovered: () =>
-    t`Times were measured with Kubernetes 1.36 and its default settings. Not covered: slow disks, network partitions, a second failure during recovery.`,
   whatFails: () => t`What fails`,
+  simulationLimits: () =>
+    t`Times were measured with Kubernetes 1.36 and its default settings. Not covered: slow disks, network partitions, a second failure during recovery.`,
 }
 
-/** The dialog that explains the footprint. */
 export const footprintMessages = {
   footprint: () => t`Footprint`,
-  footprintLead: () =>
+  introduction: () =>
     t`Resources that an idle virtual cluster needs from the host cluster, based on the manifests that Helm would install. Requests reserve capacity on nodes; limits cap the usage.`,
-  together: () => t`Total`,
+  total: () => t`Total`,
   noLimit: () => t`no limit`,
   limit: (limit: string) => t`limit ${limit}`,
   memory: () => t`Memory`,
-  workloads: () => t`Requests by workload`,
+  requestsByWorkload: () => t`Requests by workload`,
   workload: () => t`Workload`,
   pods: () => t`Pods`,
   startedByControlPlane: () => t`started by the control plane`,
-  containersOfEach: (count: number) => t`Containers of each pod (${count})`,
-  containersLead: () =>
+  containersOfEachPod: (count: number) => t`Containers of each pod (${count})`,
+  containersIntroduction: () =>
     t`Containers that run together are added up. Init containers run one at a time before them, and count only if one of them needs more.`,
   containers: () => t`Containers`,
   container: () => t`Container`,
   ephemeral: () => t`Ephemeral`,
-  beforeOthers: () => t`init container`,
-  besideOthers: () => t`sidecar`,
-  anyAmount: () => t`not set`,
-  unlimited: (request: string) => t`${request}, no limit`,
-  range: (request: string, limit: string) => t`${request} to ${limit}`,
+  initContainer: () => t`init container`,
+  sidecar: () => t`sidecar`,
+  notSet: () => t`not set`,
+  requestWithoutLimit: (request: string) => t`${request}, no limit`,
+  requestToLimit: (request: string, limit: string) => t`${request} to ${limit}`,
   noClaims: () => t`No volumes are claimed.`,
   claims: () => t`Volume claims`,
   claim: () => t`Claim`,
-  claimOf: (claim: string, workload: string) => t`${claim} of ${workload}`,
+  claimOfWorkload: (claim: string, workload: string) => t`${claim} of ${workload}`,
   size: () => t`Size`,
   storageClass: () => t`Storage class`,
-  defaultClass: () => t`host default`,
+  defaultStorageClass: () => t`host default`,
   nodesAndZones: () => t`Nodes and zones`,
   notCounted: () => t`Not counted`,
 }

@@ -5,14 +5,20 @@ import { formatShortBytes } from './figures.ts'
 // Reads the sizes of the volumes that the diagram shows. They are part of the "footprint": the resources that
 // a virtual cluster needs from the host cluster.
 
-export const selectFootprint = createDeepEqualSelector(({ view }) =>
+export const selectResourceFootprint = createDeepEqualSelector(({ view }) =>
   computeFootprint(view.manifests, view.effective),
 )
 
-/** Returns the volume size per pod, by workload name. */
-export const formatDiskSizes = ({ workloads }: Footprint): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    workloads
-      .filter(({ claims }) => claims.length > 0)
-      .map(({ name, claims }) => [name, formatShortBytes(claims.reduce((sum, { size }) => sum + size, 0))]),
+/**
+ * Returns the total size of the volumes of one pod, such as `{ etcd: '5 Gi' }`. Workloads without volumes are
+ * left out.
+ */
+export function formatVolumeSizesByWorkload({ workloads }: Footprint): Readonly<Record<string, string>> {
+  const workloadsWithVolumes = workloads.filter(({ claims }) => claims.length > 0)
+  return Object.fromEntries(
+    workloadsWithVolumes.map(({ name, claims }) => {
+      const bytesPerPod = claims.reduce((sum, { size }) => sum + size, 0)
+      return [name, formatShortBytes(bytesPerPod)]
+    }),
   )
+}

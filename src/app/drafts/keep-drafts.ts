@@ -7,21 +7,19 @@ import { subscribeToAddress } from '../base/routing/route.ts'
 import {
   buildDraftAddressKey,
   buildDraftKey,
-  readSessionStorage,
   readLocalStorage,
   writeLocalStorage,
-  writeSessionStorage,
 } from '../base/state/storage.ts'
 import { setResumedWork } from '../base/state/resumed.ts'
 import { getWizardState, waitForState } from '../base/state/store.ts'
 import { saveTabState } from '../base/state/tab-state.ts'
-import { createUniqueId } from '../base/components/unique-id.ts'
 import { saveAfterEdits } from './keep-saving.ts'
 import type { Config } from '../../core/config.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
+import { renewTabId } from './tab-identity.ts'
 
-// Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, and
-// uses a Web Lock to notice that it was duplicated.
+// Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, whose
+// ID is that of the tab.
 
 const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'saved'>, () => string>> = {
   blocked: () =>
@@ -32,92 +30,97 @@ const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'saved'>, () => strin
     t`This work is not saved: your browser has no space for a draft. Delete old drafts, or share or download it before you close the tab.`,
 }
 
-let draftId = ''
-let saveDraftNow = (): void => {}
-
-/** Saves the current draft and leaves it as it is. The next edit begins a new one. */
-export function beginDraft(): void {
-  saveDraftNow()
-  setResumedWork(null)
-  draftId = createUniqueId()
-  writeSessionStorage(tabIdKey, draftId)
-  if ('locks' in navigator) void acquireTabLock(draftId)
+interface DraftSavingOptions {
+  readonly tabId: string
+  /** True if the page starts with work that its draft may lack. */
+  readonly isNewerThanDraft: boolean
+  readonly signal: AbortSignal
 }
 
-/**
- * Saves drafts of this tab until the signal aborts, and reports once if the browser prevents it.
- * `isNewerThanDraft` means that the page starts with work that its draft may lack.
- */
-export function startSavingDrafts(id: string, isNewerThanDraft: boolean, signal: AbortSignal): void {
-  draftId = id
-  // The config that the draft has; null forces a save.
-  let savedConfig: Config | null = isNewerThanDraft ? null : getWizardState().config
-  let viewedLinkConfig: Config | null = null
-  let lastResult: DraftResult = 'saved'
-  // Null until the code that writes drafts has loaded.
-  let save: ((id: string, config: Config) => DraftResult) | null = null
-  // Wait until the page is ready, but not after the first change: the user may leave right after it.
-  void waitForState(({ areRulesLoaded, config }) => areRulesLoaded || config !== savedConfig)
-    .then(yieldToEventLoop)
-    .then(() => import('../base/state/drafts.ts'))
-    .then(({ saveDraft }) => {
-      save = saveDraft
-      saveDraftNow()
-    })
-  saveDraftNow = () => {
-    const { config } = getWizardState()
-    // A link that the user has not edited is not their work. That also holds while the next link opens.
-    if (findUneditedLink(config)) viewedLinkConfig = config
-    if (signal.aborted || !save || config === savedConfig || config === viewedLinkConfig) return
-    // A reload prefers the state of the tab, so that must never be older than the draft.
-    saveTabState()
-    const result = save(draftId, config)
-    if (result === 'saved') savedConfig = config
-    else if (result !== lastResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
-    lastResult = result
+interface SavingState {
+  readonly signal: AbortSignal
+  /** The config that the draft has. Null forces a save. */
+  savedConfig: Config | null
+  /**
+   * The config of the last shared link that was shown without edits. It is not the user's work, so it is
+   * never saved.
+   */
+  uneditedLinkConfig: Config | null
+  lastResult: DraftResult
+  /** Null until the code that writes drafts has loaded. */
+  writeDraft: ((draftId: string, config: Config) => DraftResult) | null
+}
+
+let draftId = ''
+/** Null until `startSavingDrafts` is called. */
+let activeSaving: SavingState | null = null
+
+/** Saves the draft of this tab until the signal aborts, and reports once if the browser prevents it. */
+export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavingOptions): void {
+  const saving: SavingState = {
+    signal,
+    savedConfig: isNewerThanDraft ? null : getWizardState().config,
+    uneditedLinkConfig: null,
+    lastResult: 'saved',
+    writeDraft: null,
   }
-  saveAfterEdits(() => saveDraftNow(), signal)
-  // Record the draft's address, so that another tab that opens this address finds the draft.
-  const unsubscribe = subscribeToAddress((fragment) => {
-    saveDraftNow()
-    const { config } = getWizardState()
-    const isAddressOfDraft = isLinkFragment(fragment) && savedConfig === config && !findUneditedLink(config)
-    if (isAddressOfDraft && readLocalStorage(buildDraftKey(draftId)) !== null)
-      writeLocalStorage(buildDraftAddressKey(draftId), fragment)
+  draftId = tabId
+  activeSaving = saving
+  loadWriterAndSave(saving)
+  saveAfterEdits(saveDraftIfChanged, signal)
+  const unsubscribe = subscribeToAddress((urlFragment) => {
+    saveDraftIfChanged()
+    recordDraftAddress(urlFragment, saving.savedConfig)
   })
   signal.addEventListener('abort', unsubscribe)
 }
 
-const tabIdKey = 'vcluster-wizard.tab'
-
-/** Holds a lock for the lifetime of the page; false if another tab has it. */
-function acquireTabLock(id: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    navigator.locks
-      .request(`${tabIdKey}.${id}`, { ifAvailable: true }, (lock) => {
-        resolve(lock !== null)
-        // The lock is held until this promise settles, which it never does.
-        return lock ? new Promise<never>(() => {}) : undefined
-      })
-      .catch(() => resolve(true))
-  })
+/** Saves the current draft for the last time. The next edit is saved as a new draft. */
+export function beginDraft(): void {
+  saveDraftIfChanged()
+  // The first step should no longer say that earlier work was restored.
+  setResumedWork(null)
+  draftId = renewTabId()
 }
 
 /**
- * Identifies this tab and its draft. A duplicated tab has a copy of the original id, so it gets a new one.
+ * Loads the code that writes drafts when the page is ready or at the first change, whichever comes first. The
+ * user may leave right after that change.
  */
-interface TabIdentity {
-  readonly id: string
-  /** Tab whose draft to open: this one, or the one it was duplicated from. */
-  readonly from: string
+function loadWriterAndSave(saving: SavingState): void {
+  void waitForState(({ areRulesLoaded, config }) => areRulesLoaded || config !== saving.savedConfig)
+    .then(yieldToEventLoop)
+    .then(() => import('../base/state/drafts.ts'))
+    .then(({ saveDraft }) => {
+      saving.writeDraft = saveDraft
+      saveDraftIfChanged()
+    })
 }
 
-/** Determines the identity of this tab, which a reload preserves. */
-export async function identifyTab(): Promise<TabIdentity> {
-  const storedId = readSessionStorage(tabIdKey)
-  const isOurs = storedId !== null && (!('locks' in navigator) || (await acquireTabLock(storedId)))
-  const id = isOurs ? storedId : createUniqueId()
-  if (!isOurs && 'locks' in navigator) await acquireTabLock(id)
-  writeSessionStorage(tabIdKey, id)
-  return { id, from: storedId ?? id }
+function saveDraftIfChanged(): void {
+  const saving = activeSaving
+  if (!saving) return
+  const { config } = getWizardState()
+  // This is remembered, because the config stops being recognised as a link while the next link is opening.
+  if (findUneditedLink(config)) saving.uneditedLinkConfig = config
+  const hasUnsavedWork = config !== saving.savedConfig && config !== saving.uneditedLinkConfig
+  if (saving.signal.aborted || !saving.writeDraft || !hasUnsavedWork) return
+
+  // A reload prefers the state of the tab, so that must never be older than the draft.
+  saveTabState()
+  const result = saving.writeDraft(draftId, config)
+  if (result === 'saved') saving.savedConfig = config
+  else if (result !== saving.lastResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
+  saving.lastResult = result
+}
+
+/**
+ * Stores the URL fragment that describes the draft, so that another tab that opens this URL finds the draft.
+ */
+function recordDraftAddress(urlFragment: string, savedConfig: Config | null): void {
+  const { config } = getWizardState()
+  const isAddressOfDraft = isLinkFragment(urlFragment) && savedConfig === config && !findUneditedLink(config)
+  if (!isAddressOfDraft) return
+  const doesDraftExist = readLocalStorage(buildDraftKey(draftId)) !== null
+  if (doesDraftExist) writeLocalStorage(buildDraftAddressKey(draftId), urlFragment)
 }

@@ -4,7 +4,7 @@ import { saveTabState, describeUnsavedTab } from '../base/state/tab-state.ts'
 
 // Schedules the automatic saving of the user's work.
 
-/** Delay after the last edit before it is saved, in milliseconds. */
+/** The work is saved this long after the last edit. */
 const debounceMs = 300
 
 /**
@@ -17,17 +17,24 @@ export function saveAfterEdits(save: () => void, signal: AbortSignal): void {
   }
   const scheduleSave = (): void => {
     clearTimeout(timer)
-    // A busy browser may not become idle for a long time, hence the timeout. Some browsers have no idle
-    // callbacks.
-    const saveWhenIdle = (): void =>
-      void (window.requestIdleCallback ?? setTimeout)(saveNow, { timeout: debounceMs })
-    timer = setTimeout(saveWhenIdle, debounceMs)
+    timer = setTimeout(() => runWhenIdle(saveNow), debounceMs)
   }
-  signal.addEventListener('abort', subscribe(scheduleSave))
-  // Invalid input does not reach the store.
+  const saveIfHidden = (): void => {
+    if (document.hidden) saveNow()
+  }
+  const unsubscribeFromStore = subscribe(scheduleSave)
+  signal.addEventListener('abort', unsubscribeFromStore)
+  // Invalid text in a form field does not change the store, so input events must cause a save too.
   document.addEventListener('input', scheduleSave, { signal })
   window.addEventListener('pagehide', saveNow, { signal })
-  document.addEventListener('visibilitychange', () => document.hidden && saveNow(), { signal })
+  document.addEventListener('visibilitychange', saveIfHidden, { signal })
+}
+
+function runWhenIdle(callback: () => void): void {
+  const hasIdleCallbacks = typeof window.requestIdleCallback === 'function'
+  // A busy browser may not become idle for a long time, hence the timeout.
+  if (hasIdleCallbacks) window.requestIdleCallback(callback, { timeout: debounceMs })
+  else setTimeout(callback, 0)
 }
 
 /** Saves the state of this tab until the signal aborts, and reports once if the browser prevents it. */

@@ -1,10 +1,12 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { isSameJson, formatPath } from '../../core/index.ts'
+import { isSameJson, formatPath, type Readiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import type { Delivery } from '../../wizard/delivery/deliver.ts'
+import type { Config } from '../../core/config.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
+import type { FoundSecrets } from '../../wizard/delivery/secrets.ts'
 import { NotASecret, createSecretFinder } from '../base/components/NotASecret.tsx'
 import { InputNotes } from '../base/components/ValuesToCorrect.tsx'
 import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
@@ -18,108 +20,11 @@ import { messages } from './messages.ts'
 import { saveDelivery } from './save.ts'
 import styles from './SaveDialog.module.css'
 
-// The dialog that may appear before a download, and its options for secrets and the share link. A "parcel"
-// names what is downloaded; a "delivery" has its files and the secrets that were found.
-
-/** Selects whether files contain the share link. */
-export function LinkSwitch(): React.JSX.Element {
-  const { isLinked } = useExportChoices()
-  const isTooLong = useDelivery('tool').request.link === null && isLinked
-  return (
-    <label className={styles['line']}>
-      <input
-        type="checkbox"
-        checked={isLinked}
-        onChange={(event) => setExportChoices({ isLinked: event.target.checked })}
-      />
-      <span>
-        {messages.link()}
-        {isTooLong && <small>{messages.tooLargeForLink()}</small>}
-      </span>
-    </label>
-  )
-}
-
-interface SecretsChoiceProps {
-  readonly delivery: Delivery
-  /** Explains only the selected option. */
-  readonly isBrief?: boolean
-}
+// The dialog that may appear before a download. Its controls for secrets, and the checkbox for the share
+// link, are also used on the Install step.
 
 /** A longer list would push the options out of view. */
 const maxListedItems = 4
-
-/** Lists the secrets that were found and asks how to handle them. */
-export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps): React.JSX.Element | null {
-  const { found: secrets, choices, choice } = delivery
-  const id = useId()
-  const config = useWizard((state) => state.config)
-  // No choices means no secrets. Values that the user marked as "not a secret" are still listed.
-  if (choices.length === 0) return secrets.redacted.notSecret ? <SecretLocations {...secrets} /> : null
-  // A value may contain several secrets, and counts as at least one.
-  const count = secrets.inValues.reduce(
-    (sum, { path }) => sum + (createSecretFinder(config)(path).length || 1),
-    0,
-  )
-  return (
-    <fieldset className={styles['group']}>
-      <legend>{messages.secretsFound(count + Number(secrets.isInText))}</legend>
-      <SecretLocations {...secrets} />
-      <UseSecret />
-      <div className={isBrief ? styles['row'] : undefined}>
-        {choices.map((option) => (
-          <div key={option} className={styles['option']}>
-            <input
-              id={`${id}-${option}`}
-              type="radio"
-              name={id}
-              value={option}
-              checked={option === choice}
-              onChange={() => chooseSecrets(delivery, option)}
-              aria-describedby={isBrief ? undefined : `${id}-${option}-about`}
-            />
-            <label htmlFor={`${id}-${option}`}>{messages.choiceTitle[option]()}</label>
-            {!isBrief && <small id={`${id}-${option}-about`}>{messages.choiceDescription[option]()}</small>}
-          </div>
-        ))}
-      </div>
-      {isBrief && <p className={styles['about']}>{messages.choiceDescription[choice]()}</p>}
-    </fieldset>
-  )
-}
-
-/**
- * Lists where the secrets are: in values, in values marked as "not a secret", and in comments or invalid
- * text.
- */
-const SecretLocations = ({ inValues, isInText, redacted }: Delivery['found']): React.JSX.Element => (
-  <ul className={styles['places']}>
-    {inValues.slice(0, maxListedItems).map(({ path, reason }) => (
-      <li key={formatPath(path)}>
-        <code>{formatPath(path)}</code> ({describeSecretReason(reason)}) <NotASecret path={path} />
-      </li>
-    ))}
-    {inValues.length > maxListedItems && <li>{messages.morePlaces(inValues.length - maxListedItems)}</li>}
-    {redacted.notSecret
-      ?.filter(({ path }) => !inValues.some((secret) => isSameJson(secret.path, path)))
-      .map(({ path }) => (
-        <li key={formatPath(path)}>
-          <code>{formatPath(path)}</code> <NotASecret path={path} />
-        </li>
-      ))}
-    {isInText && <li>{messages.inText()}</li>}
-  </ul>
-)
-
-function formatFileList({ files }: Delivery): string {
-  const names = files
-    .slice(0, maxListedItems)
-    .map(({ name }) => name)
-    .join(', ')
-  return files.length > maxListedItems
-    ? `${names} ${messages.morePlaces(files.length - maxListedItems)}`
-    : names
-}
 
 interface SaveDialogProps {
   readonly parcel: DeliveryKind
@@ -127,54 +32,198 @@ interface SaveDialogProps {
 }
 
 /**
- * Asks for confirmation before saving files that have errors or lack typed values, and asks how to handle
- * secrets if the user has not decided yet.
+ * Asks for confirmation if the values have errors or a form field has invalid text, which is then missing
+ * from the files. It also asks how to handle secrets.
  */
-export default function SaveDialog({ parcel, onClose }: SaveDialogProps): React.JSX.Element {
-  const delivery = useDelivery(parcel)
-  const { config } = delivery.request
-  const isZip = delivery.files.length > 1 && parcel !== 'everything'
-  // `refused`: Helm rejects the values. `broken`: it installs them, but they do not work.
-  const { state, title, detail, tone } = useReadiness()
-  const isBroken = state === 'refused' || state === 'broken'
-  const inputs = useValuesToCorrect()
-  const [hadInputs] = useState(inputs.length > 0)
-  const isCorrected = hadInputs && inputs.length === 0
-  const saveButton = useRef<HTMLButtonElement>(null)
-  // The button that corrected the last input is gone, and had the focus.
+export default function SaveDialog({ parcel: deliveryKind, onClose }: SaveDialogProps): React.JSX.Element {
+  const generatedFiles = useDelivery(deliveryKind)
+  const readiness = useReadiness()
+  const errorConsequence = describeErrorConsequence(readiness, generatedFiles.request.config)
+  const invalidInputs = useValuesToCorrect()
+  const [hadInvalidInputs] = useState(invalidInputs.length > 0)
+  const wereInputsCorrected = hadInvalidInputs && invalidInputs.length === 0
+  const saveButtonRef = useRef<HTMLButtonElement>(null)
+  // The button that corrected the last input had the focus, and is now gone.
   useEffect(() => {
-    if (isCorrected) saveButton.current?.focus()
-  }, [isCorrected])
-  const isFaulty = isBroken || inputs.length > 0
-  const usualTitle = isZip ? messages.saveAsZip() : messages.save()
-  const save = (): void => {
-    void saveDelivery(parcel)
+    if (wereInputsCorrected) saveButtonRef.current?.focus()
+  }, [wereInputsCorrected])
+
+  const isDiscouraged = errorConsequence !== null || invalidInputs.length > 0
+  // The zip with everything is not announced, because it also gets runbooks that are not listed here.
+  const shouldAnnounceZip = generatedFiles.files.length > 1 && deliveryKind !== 'everything'
+  const saveLabel = shouldAnnounceZip ? messages.saveAsZip() : messages.save()
+  const saveAndClose = (): void => {
+    void saveDelivery(deliveryKind)
     onClose()
   }
-  const actions = (
+  const buttons = (
     <>
       <Button onClick={onClose}>{messages.cancel()}</Button>
-      <Button ref={saveButton} variant={isFaulty ? 'plain' : 'primary'} icon="download" onClick={save}>
-        {isFaulty ? messages.anyway() : usualTitle}
+      <Button
+        ref={saveButtonRef}
+        variant={isDiscouraged ? 'plain' : 'primary'}
+        icon="download"
+        onClick={saveAndClose}
+      >
+        {isDiscouraged ? messages.downloadAnyway() : saveLabel}
       </Button>
     </>
   )
   return (
-    <Dialog title={messages.saveTitle[parcel]()} onClose={onClose} actions={actions}>
+    <Dialog title={messages.dialogTitlesByKind[deliveryKind]()} onClose={onClose} actions={buttons}>
       <div className={styles['parts']}>
-        {isBroken && (
+        {errorConsequence !== null && (
           <div>
-            <VerdictLine tone={tone}>{title}</VerdictLine>
+            <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
             <p className={styles['hint']}>
-              {detail} {messages.noUse[state === 'broken' && config.cluster.previous ? 'running' : state]()}
+              {readiness.detail} {errorConsequence}
             </p>
           </div>
         )}
-        <InputNotes inputs={inputs} onLeave={onClose} />
-        {isCorrected && <p>{messages.corrected()}</p>}
-        <SecretsChoice delivery={delivery} />
-        {isZip && <p className={styles['hint']}>{messages.zipHolds(formatFileList(delivery))}</p>}
+        <InputNotes inputs={invalidInputs} onLeave={onClose} />
+        {wereInputsCorrected && <p>{messages.inputsCorrected()}</p>}
+        <SecretsChoice delivery={generatedFiles} />
+        {shouldAnnounceZip && (
+          <p className={styles['hint']}>{messages.zipContents(formatFileList(generatedFiles))}</p>
+        )}
       </div>
     </Dialog>
+  )
+}
+
+/** Says what the errors in the values mean for the user. Returns null if there are none. */
+function describeErrorConsequence(readiness: Readiness, config: Config): string | null {
+  if (readiness.state === 'refused') return messages.helmWillReject()
+  if (readiness.state !== 'broken') return null
+  const runningRelease = config.cluster.previous
+  return runningRelease ? messages.followStepsFirst() : messages.wouldNotWork()
+}
+
+/** Returns a text such as `a.yaml, b.yaml, c.yaml, d.yaml and 2 more`. */
+function formatFileList({ files }: Delivery): string {
+  const listedNames = files
+    .slice(0, maxListedItems)
+    .map(({ name }) => name)
+    .join(', ')
+  const unlistedCount = files.length - maxListedItems
+  return unlistedCount > 0 ? `${listedNames} ${messages.andMore(unlistedCount)}` : listedNames
+}
+
+interface SecretHandlingOptionsProps {
+  readonly delivery: Delivery
+  /** If it is set, only the selected option is explained. */
+  readonly isBrief?: boolean
+}
+
+/** Lists the secrets in the files, and asks how to handle them. */
+export function SecretsChoice({
+  delivery: generatedFiles,
+  isBrief = false,
+}: SecretHandlingOptionsProps): React.JSX.Element | null {
+  const { found: foundSecrets, choices: offeredHandlings, choice: selectedHandling } = generatedFiles
+  const radioGroupId = useId()
+  const config = useWizard((state) => state.config)
+  const hasSecrets = offeredHandlings.length > 0
+  if (!hasSecrets) {
+    // Values that the user marked as "not a secret" are still listed.
+    const valuesMarkedHarmless = foundSecrets.redacted.notSecret
+    return valuesMarkedHarmless ? <SecretLocations {...foundSecrets} /> : null
+  }
+  return (
+    <fieldset className={styles['group']}>
+      <legend>{messages.secretsFound(countSecrets(foundSecrets, config))}</legend>
+      <SecretLocations {...foundSecrets} />
+      <UseSecret />
+      <div className={isBrief ? styles['row'] : undefined}>
+        {offeredHandlings.map((handling) => {
+          const inputId = `${radioGroupId}-${handling}`
+          const descriptionId = `${inputId}-about`
+          return (
+            <div key={handling} className={styles['option']}>
+              <input
+                id={inputId}
+                type="radio"
+                name={radioGroupId}
+                value={handling}
+                checked={handling === selectedHandling}
+                onChange={() => chooseSecrets(generatedFiles, handling)}
+                aria-describedby={isBrief ? undefined : descriptionId}
+              />
+              <label htmlFor={inputId}>{messages.secretHandlingTitles[handling]()}</label>
+              {!isBrief && (
+                <small id={descriptionId}>{messages.secretHandlingDescriptions[handling]()}</small>
+              )}
+            </div>
+          )
+        })}
+      </div>
+      {isBrief && (
+        <p className={styles['about']}>{messages.secretHandlingDescriptions[selectedHandling]()}</p>
+      )}
+    </fieldset>
+  )
+}
+
+function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
+  // All secrets in comments or in unparsable text together count as one.
+  let count = foundSecrets.isInText ? 1 : 0
+  for (const { path } of foundSecrets.inValues) {
+    const findSecretsAtPath = createSecretFinder(config)
+    // A value may contain several secrets, and counts as at least one.
+    count += Math.max(findSecretsAtPath(path).length, 1)
+  }
+  return count
+}
+
+/**
+ * Lists where the secrets are: in values, in values marked as "not a secret", and in comments or unparsable
+ * text.
+ */
+function SecretLocations({
+  inValues: secretValues,
+  isInText,
+  redacted: redactedConfig,
+}: FoundSecrets): React.JSX.Element {
+  const unlistedCount = secretValues.length - maxListedItems
+  const valuesMarkedHarmless = redactedConfig.notSecret ?? []
+  const harmlessValues = valuesMarkedHarmless.filter(
+    ({ path }) => !secretValues.some((secret) => isSameJson(secret.path, path)),
+  )
+  return (
+    <ul className={styles['places']}>
+      {secretValues.slice(0, maxListedItems).map(({ path, reason }) => (
+        <li key={formatPath(path)}>
+          <code>{formatPath(path)}</code> ({describeSecretReason(reason)}) <NotASecret path={path} />
+        </li>
+      ))}
+      {unlistedCount > 0 && <li>{messages.andMore(unlistedCount)}</li>}
+      {harmlessValues.map(({ path }) => (
+        <li key={formatPath(path)}>
+          <code>{formatPath(path)}</code> <NotASecret path={path} />
+        </li>
+      ))}
+      {isInText && <li>{messages.secretOutsideValues()}</li>}
+    </ul>
+  )
+}
+
+/** Selects whether each exported file starts with the share link. */
+export function LinkSwitch(): React.JSX.Element {
+  const { shouldEmbedShareLink } = useExportChoices()
+  const installerFiles = useDelivery('tool')
+  // A link that is wanted is missing only if it would be too long.
+  const isLinkTooLong = shouldEmbedShareLink && installerFiles.request.link === null
+  return (
+    <label className={styles['line']}>
+      <input
+        type="checkbox"
+        checked={shouldEmbedShareLink}
+        onChange={(event) => setExportChoices({ shouldEmbedShareLink: event.target.checked })}
+      />
+      <span>
+        {messages.embedShareLink()}
+        {isLinkTooLong && <small>{messages.tooLargeForLink()}</small>}
+      </span>
+    </label>
   )
 }

@@ -13,14 +13,15 @@ import styles from './SaveDialog.module.css'
  */
 export function UseSecret(): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
-  const overrides = useMemo(() => withSecretReferences(config), [config])
-  if (!overrides) return null
+  // The overrides are null if no password can be replaced.
+  const overridesWithReferences = useMemo(() => withSecretReferences(config), [config])
+  if (!overridesWithReferences) return null
   return (
     <p className={styles['reference']}>
       <Button
         variant="primary"
         size="small"
-        onClick={() => runKeepingFocus(() => dispatchEdit({ overrides }))}
+        onClick={() => runKeepingFocus(() => dispatchEdit({ overrides: overridesWithReferences }))}
       >
         {t`Refer to a Secret`}
       </Button>

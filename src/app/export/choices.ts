@@ -6,99 +6,116 @@ import {
   type TargetId,
   targetIds,
 } from '../../core/exchange/installers/index.ts'
-import { readLocalStorage, writeLocalStorage as writeToStorage } from '../base/state/storage.ts'
+import { readLocalStorage, writeLocalStorage } from '../base/state/storage.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
 import { exportOptionsStorageKey } from '../base/state/initial-config.ts'
 
-// Holds the export options, such as the target tool and the shell, and saves them in the browser.
+// Holds the options for the files and commands that the page exports, and saves them in the browser. How to
+// handle secrets is not among them, because that is never saved.
 
-/** How to handle secrets is not among these options, because it is never saved. */
-interface ExportChoices {
+interface ExportOptions {
+  /**
+   * The kind of files to export: those for an installer, such as Helm or Flux, or a format without one, such
+   * as plain manifests.
+   */
   readonly target: TargetId
   readonly shell: Shell
-  /** Whether files contain the share link as a comment. */
-  readonly isLinked: boolean
-  /** OCI address of the chart for Flux; empty for the public chart repository. */
+  /** Whether each file starts with a comment that has the share link. */
+  readonly shouldEmbedShareLink: boolean
+  /** The URL of the chart in an OCI registry, for Flux. It is empty for the public chart repository. */
   readonly ociChart: string
 }
 
 /**
- * The options as stored. `target` is spelled as `toLegacyInstallerId` returns it, and is null until the user
- * chooses one.
+ * The options as the user selected them. The target is null until they select one, and may be unknown to this
+ * version.
  */
-type StoredChoices = Omit<ExportChoices, 'target'> & { readonly target: string | null }
+type SelectedOptions = Omit<ExportOptions, 'target'> & { readonly target: string | null }
+
+/** The JSON in local storage. Its keys must stay as they are. */
+interface StoredJson {
+  readonly state: {
+    readonly target: string | null
+    readonly shell: Shell
+    readonly isLinked: boolean
+    readonly ociChart: string
+  }
+}
+
+const useSelectedOptions = create<SelectedOptions>()(readStoredOptions)
+
+export function useExportChoices(): ExportOptions {
+  const options = useSelectedOptions()
+  const target = useWizard((state) => resolveTarget(state, options.target))
+  return { ...options, target }
+}
+
+/** Returns the current options outside React. */
+export function getExportChoices(): ExportOptions {
+  const options = useSelectedOptions.getState()
+  return { ...options, target: resolveTarget(getWizardState(), options.target) }
+}
+
+export function setExportChoices(changes: Partial<SelectedOptions>): void {
+  useSelectedOptions.setState(changes)
+  const { target, shell, shouldEmbedShareLink, ociChart } = useSelectedOptions.getState()
+  const json: StoredJson = { state: { target, shell, isLinked: shouldEmbedShareLink, ociChart } }
+  writeLocalStorage(exportOptionsStorageKey, JSON.stringify(json))
+}
 
 /**
- * The visitor's operating system. `navigator` may be missing, because the build prerenders the first page
- * without a browser.
+ * Returns the installer that the config names or implies. The selected target wins only if the config leaves
+ * the installer open and that target is not an installer, as with plain manifests.
  */
-export function detectOperatingSystem(agent = globalThis.navigator?.userAgent ?? ''): OperatingSystem {
-  if (agent.includes('Windows')) return 'windows'
-  return agent.includes('Mac') ? 'macos' : 'linux'
+function resolveTarget({ config }: WizardState, selectedTarget: string | null): TargetId {
+  const isNewRelease = config.cluster.previous === null
+  const namesInstaller = config.cluster.tool !== undefined
+  const isInstallerOpen = isNewRelease && !namesInstaller && hasHostCluster(config)
+  if (isInstallerOpen) {
+    const knownTarget = targetIds.find((id) => id === selectedTarget)
+    if (knownTarget && !isInstallerId(knownTarget)) return knownTarget
+  }
+  return resolveInstaller(config).tool
 }
 
-const buildDefaultChoices = (): StoredChoices => ({
-  target: null,
-  shell: detectOperatingSystem() === 'windows' ? 'powershell' : 'posix',
-  isLinked: true,
-  ociChart: '',
-})
-
-/** The JSON in local storage. */
-interface StoredEntry {
-  readonly state: StoredChoices
+function hasHostCluster(config: WizardState['config']): boolean {
+  return resolveDeploymentMode(config) === null
 }
 
-/** The stored options. They may come from another version, or from another site on the same host. */
-function readChoices(): StoredChoices {
-  const defaults = buildDefaultChoices()
+/**
+ * Checks each stored option, because it may come from another version, or from another site on the same host.
+ */
+function readStoredOptions(): SelectedOptions {
+  const defaults = buildDefaultOptions()
   try {
-    const { state } = JSON.parse(readLocalStorage(exportOptionsStorageKey) ?? '{}') as Partial<StoredEntry>
-    const { target, shell, isLinked, ociChart } = { ...defaults, ...state }
+    const json = JSON.parse(readLocalStorage(exportOptionsStorageKey) ?? '{}') as Partial<StoredJson>
+    const { target, shell, isLinked, ociChart }: Partial<StoredJson['state']> = json.state ?? {}
     return {
       target: typeof target === 'string' ? target : null,
       shell: shell === 'posix' || shell === 'powershell' ? shell : defaults.shell,
-      isLinked: typeof isLinked === 'boolean' ? isLinked : defaults.isLinked,
+      shouldEmbedShareLink: typeof isLinked === 'boolean' ? isLinked : defaults.shouldEmbedShareLink,
       ociChart: typeof ociChart === 'string' ? ociChart : defaults.ociChart,
     }
   } catch {
-    // Damaged text is treated like a missing one.
+    // Damaged JSON is treated like a missing entry.
     return defaults
   }
 }
 
-const store = create<StoredChoices>()(readChoices)
-
-export function setExportChoices(change: Partial<StoredChoices>): void {
-  store.setState(change)
-  writeToStorage(exportOptionsStorageKey, JSON.stringify({ state: store.getState() } satisfies StoredEntry))
+function buildDefaultOptions(): SelectedOptions {
+  return {
+    target: null,
+    shell: detectOperatingSystem() === 'windows' ? 'powershell' : 'posix',
+    shouldEmbedShareLink: true,
+    ociChart: '',
+  }
 }
 
 /**
- * The target to export for: the config's tool or, if the config has none, a chosen target without a tool,
- * such as plain manifests.
+ * Detects the visitor's operating system. `navigator` may be missing, because the build prerenders the first
+ * page without a browser.
  */
-function resolveTarget(state: WizardState, storedTarget: string | null): TargetId {
-  const config = state.config
-  // The tool is undecided for a new release (no `previous`) in a host cluster (no deployment mode) that names
-  // none.
-  const { previous, tool } = config.cluster
-  const isToolUndecided = previous === null && tool === undefined && resolveDeploymentMode(config) === null
-  const targetWithoutTool = isToolUndecided
-    ? targetIds.find((id) => id === storedTarget && !isInstallerId(id))
-    : undefined
-  return targetWithoutTool ?? resolveInstaller(config).tool
-}
-
-/** The current options, outside React. */
-export function getExportChoices(): ExportChoices {
-  const choices = store.getState()
-  return { ...choices, target: resolveTarget(getWizardState(), choices.target) }
-}
-
-/** The current options, as a hook. */
-export function useExportChoices(): ExportChoices {
-  const choices = store()
-  const target = useWizard((state) => resolveTarget(state, choices.target))
-  return { ...choices, target }
+export function detectOperatingSystem(userAgent = globalThis.navigator?.userAgent ?? ''): OperatingSystem {
+  if (userAgent.includes('Windows')) return 'windows'
+  return userAgent.includes('Mac') ? 'macos' : 'linux'
 }

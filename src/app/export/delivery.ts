@@ -6,64 +6,87 @@ import type { BoundChart, DeliveryRequest, DeliveryKind } from '../../wizard/del
 import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { getShownMemberState } from '../base/state/shown-cluster.ts'
-import { getWizardState, useWizard, deriveConfigView } from '../base/state/store.ts'
+import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
 import { getExportChoices, useExportChoices } from './choices.ts'
 import type { Config } from '../../core/config.ts'
 
-// Computes the files that the page offers for download. A "parcel" names what is requested (the values text,
-// the manifests, the files for the tool, or everything). A "delivery" is the result: the files, and the
-// secrets found in them.
+// Generates the files that the page offers for download, from its current state. The result also has the
+// install steps, and lists the secrets in the files.
 
-/** How the user chose to handle secrets during this visit. This is never saved. */
+export interface PageDelivery extends Delivery {
+  /** The inputs from which the files were generated. */
+  readonly request: DeliveryRequest
+}
+
+/** How the user agreed to handle each set of secrets during this visit. This is never saved. */
 export const useSecretAnswers = create<DeliveryRequest['answers']>()(() => ({}))
 
-/** Records the user's choice as the answer to the delivery's `question` about secrets. */
-export const chooseSecrets = ({ question }: Delivery, choice: SecretChoice): void =>
-  useSecretAnswers.setState({ [question]: choice })
+/** The Install step, its footer and the output tab share the last result of each kind. */
+const lastResultsByKind = new Map<DeliveryKind, PageDelivery>()
+
+/** These let the generator render and edit configs with the chart that the page has loaded. */
+const configOperations: BoundChart = {
+  derive: deriveConfigView,
+  perform: (config, action) => computeConfigAfterAction(action, config),
+}
 
 /**
- * The link that is embedded in exported files; null if it is too long. The user gets no preview of its
- * content, so it has only the settings that are allowed in the address bar, and the names of the omitted
- * ones.
+ * Builds the share link for the exported files, or returns null if it is too long. The user cannot review
+ * what this link reveals. So it is as cautious as the URL in the address bar: it has only the settings that
+ * are allowed there, and the names of the others.
  */
 const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
   const fragment = encodeAddressBarFragment(config, defaultConfig)
   return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
 })
 
-/** Lets the export code derive and edit configs with the chart that the page has loaded. */
-const boundChart: BoundChart = {
-  derive: deriveConfigView,
-  perform: (config, action) => computeConfigAfterAction(action, config),
-}
-
-export interface PageDelivery extends Delivery {
-  readonly request: DeliveryRequest
-}
-
-/** Caches the last delivery of each parcel, which the Install step, its footer and the output tab share. */
-const deliveryCache = new Map<DeliveryKind, PageDelivery>()
-
-export function getCurrentDelivery(parcel: DeliveryKind): PageDelivery {
-  // The files for a tool cover a whole fleet. The values text and the manifests are those that the page
-  // shows.
-  const coversFleet = parcel === 'tool' || parcel === 'everything'
-  const defaultFleetView = parcel === 'text' ? 'shared-values' : 'first-member'
-  const { config, catalog, view } = coversFleet ? getWizardState() : getShownMemberState(defaultFleetView)
-  const { isLinked, ...options } = getExportChoices()
-  const link = isLinked ? buildEmbeddedLink(getWizardState().config) : null
-  const request = { ...options, config, catalog, view, parcel, link, answers: useSecretAnswers.getState() }
-  const cached = deliveryCache.get(parcel)
-  if (cached && shallow(cached.request, request)) return cached
-  const delivery = { ...deliver(request, boundChart), request }
-  deliveryCache.set(parcel, delivery)
-  return delivery
-}
-
-/** `getCurrentDelivery` as a hook. The first three calls only subscribe the component to its inputs. */
-export function useDelivery(parcel: DeliveryKind): PageDelivery {
+/** Returns the generated files, and renders the component again when they change. */
+export function useDelivery(kind: DeliveryKind): PageDelivery {
+  // These three calls only subscribe the component to the inputs of the files.
   useWizard((state) => state)
   useExportChoices()
   useSecretAnswers()
-  return getCurrentDelivery(parcel)
+  return getCurrentDelivery(kind)
+}
+
+/** Returns the generated files outside React. They are generated again only if an input has changed. */
+export function getCurrentDelivery(kind: DeliveryKind): PageDelivery {
+  const request = buildRequest(kind)
+  const lastResult = lastResultsByKind.get(kind)
+  if (lastResult && shallow(lastResult.request, request)) return lastResult
+  const result: PageDelivery = { ...deliver(request, configOperations), request }
+  lastResultsByKind.set(kind, result)
+  return result
+}
+
+/** Remembers how the user wants to handle the secrets in these files. */
+export function chooseSecrets(generatedFiles: Delivery, handling: SecretChoice): void {
+  useSecretAnswers.setState({ [generatedFiles.question]: handling })
+}
+
+function buildRequest(kind: DeliveryKind): DeliveryRequest {
+  const { config, catalog, view } = getStateToExport(kind)
+  const { target, shell, ociChart, shouldEmbedShareLink } = getExportChoices()
+  return {
+    parcel: kind,
+    config,
+    catalog,
+    view,
+    target,
+    shell,
+    ociChart,
+    link: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
+    answers: useSecretAnswers.getState(),
+  }
+}
+
+/**
+ * In a fleet, the files for an installer cover all virtual clusters. The values file and the manifests are
+ * those of the one that the page shows; the argument says what it shows by default.
+ */
+function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
+  const isValuesFile = kind === 'text'
+  if (isValuesFile) return getShownMemberState('shared-values')
+  if (kind === 'manifests') return getShownMemberState('first-member')
+  return getWizardState()
 }

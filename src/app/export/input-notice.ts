@@ -9,23 +9,27 @@ import { dismissNotice, type Notice, notify } from '../base/state/notices.ts'
  * first one. The warning is dismissed when that list of fields changes.
  */
 export function showInputNotice(): void {
-  const inputs = collectValuesToCorrect()
-  const [firstInput] = inputs
+  // This also puts the list into the store `useInvalidInputs`, which replaces it with a new array on a
+  // change.
+  const invalidInputs = collectValuesToCorrect()
+  const [firstInput] = invalidInputs
   if (!firstInput) return
-  const subject = inputs.map(({ title }) => title).join(', ')
-  const notice: Notice = {
+  const fieldTitles = invalidInputs.map(({ title }) => title).join(', ')
+  const warning: Notice = {
     tone: 'warning',
-    text: t`Your input for ${subject} is not valid, so it is not in the file.`,
-    subject,
+    text: t`Your input for ${fieldTitles} is not valid, so it is not in the file.`,
+    // The subject is the part of the text that is shown in bold.
+    subject: fieldTitles,
     action: {
-      title: inputs.length === 1 ? t`Go to the field` : t`Go to the first field`,
+      title: invalidInputs.length === 1 ? t`Go to the field` : t`Go to the first field`,
       onClick: () => openInput(firstInput),
     },
   }
-  notify(notice)
-  const unsubscribe = useInvalidInputs.subscribe(({ toCorrect }) => {
-    if (toCorrect === inputs) return
-    dismissNotice(notice)
+  notify(warning)
+  const unsubscribe = useInvalidInputs.subscribe(({ toCorrect: currentInputs }) => {
+    const hasListChanged = currentInputs !== invalidInputs
+    if (!hasListChanged) return
+    dismissNotice(warning)
     unsubscribe()
   })
 }

@@ -6,6 +6,6 @@ import { hasInvalidInput } from '../base/state/invalid-inputs.ts'
  * from the file. The warning is imported lazily, because it needs the form code.
  */
 export function reportInvalidInputs(): void {
-  if (hasInvalidInput())
-    import('./input-notice.ts').then(({ showInputNotice }) => showInputNotice(), reportLoadFailure)
+  if (!hasInvalidInput()) return
+  import('./input-notice.ts').then(({ showInputNotice }) => showInputNotice(), reportLoadFailure)
 }

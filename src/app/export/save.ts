@@ -8,68 +8,92 @@ import { openDialog } from '../base/state/open-dialog.ts'
 import { listFleetNames } from '../base/state/shown-cluster.ts'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { chooseSecrets, getCurrentDelivery } from './delivery.ts'
+import { chooseSecrets, getCurrentDelivery, type PageDelivery } from './delivery.ts'
 import { saveZip } from './save-zip.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
-// Handles the download buttons. A "parcel" names what to download: the values text, the manifests, the files
-// for the tool, or everything.
+// Handles the download buttons. They offer the values file, the manifests, the files for the selected
+// installer, or everything.
+
+interface DownloadOptions {
+  /** True if the page already shows the ways to handle secrets, so that no dialog needs to ask. */
+  readonly isChoiceShown?: boolean
+}
 
 /**
- * Downloads a parcel. Opens a dialog first if the values have errors, a form field has invalid text, or the
- * user has not decided how to handle secrets. Pass `isChoiceShown` if the page already shows the options for
- * secrets.
+ * Downloads the files. It opens a dialog instead if the values have errors, a form field has invalid text, or
+ * the user has not decided how to handle secrets.
  */
-export async function downloadParcel(parcel: DeliveryKind, { isChoiceShown = false } = {}): Promise<void> {
+export async function downloadParcel(kind: DeliveryKind, options: DownloadOptions = {}): Promise<void> {
   try {
     await waitUntilReady()
   } catch {
     // The page has reported what failed to load.
     return
   }
-  const { state } = assessReadiness(getWizardState().view, getWizardState().config)
-  // `choices` are the possible ways to handle secrets, `choice` is the current one, and `answers` has those
-  // that the user confirmed.
-  const { choices, choice, question, request } = getCurrentDelivery(parcel)
-  const isDecided = choices.length === 0 || isChoiceShown || request.answers[question] === choice
-  const isComplete = collectValuesToCorrect().length === 0
-  const hasErrors = state === 'refused' || state === 'broken'
-  if (isDecided && isComplete && !hasErrors) return saveDelivery(parcel)
-  openDialog({ name: 'save', parcel })
+  const hasErrors = haveValuesErrors()
+  const generatedFiles = getCurrentDelivery(kind)
+  const mustAskAboutSecrets = !options.isChoiceShown && hasUnconfirmedSecrets(generatedFiles)
+  const hasInvalidInputs = collectValuesToCorrect().length > 0
+  if (hasErrors || mustAskAboutSecrets || hasInvalidInputs) {
+    openDialog({ name: 'save', parcel: kind })
+    return
+  }
+  return saveDelivery(kind)
 }
 
-/** Saves a single file directly, and several as a zip. */
-export async function saveDelivery(parcel: DeliveryKind): Promise<void> {
-  const delivery = getCurrentDelivery(parcel)
-  const { request, problem, files } = delivery
+function haveValuesErrors(): boolean {
+  const { view, config } = getWizardState()
+  const readiness = assessReadiness(view, config)
+  const isRejectedByHelm = readiness.state === 'refused'
+  const wouldNotWork = readiness.state === 'broken'
+  return isRejectedByHelm || wouldNotWork
+}
+
+/** Checks whether the files have secrets, and handle them in a way to which the user has not agreed yet. */
+function hasUnconfirmedSecrets(generatedFiles: PageDelivery): boolean {
+  const hasSecrets = generatedFiles.choices.length > 0
+  const confirmedHandling = generatedFiles.request.answers[generatedFiles.question]
+  return hasSecrets && confirmedHandling !== generatedFiles.choice
+}
+
+/** Downloads a single file directly, and several as a zip. */
+export async function saveDelivery(kind: DeliveryKind): Promise<void> {
+  const generatedFiles = getCurrentDelivery(kind)
+  const { request, problem, files } = generatedFiles
   if (problem !== null) return notify({ tone: 'error', text: problem })
-  // Saving confirms the current way to handle secrets, so the dialog does not ask again.
-  chooseSecrets(delivery, delivery.choice)
-  const [firstFile, secondFile] = files
-  if (!firstFile || secondFile)
-    return saveZip(`${buildBaseName(request)}.zip`, [...files, ...(await loadRunbooks(request))])
-  downloadFile(parcel === 'manifests' ? `${buildBaseName(request)}.yaml` : firstFile.name, firstFile.text)
+  // Downloading confirms the current way to handle secrets, so the dialog does not ask again.
+  chooseSecrets(generatedFiles, generatedFiles.choice)
+
+  const onlyFile = files.length === 1 ? files[0] : undefined
+  if (onlyFile) {
+    const fileName = kind === 'manifests' ? `${buildBaseName(request)}.yaml` : onlyFile.name
+    downloadFile(fileName, onlyFile.text)
+    return
+  }
+  const zipName = `${buildBaseName(request)}.zip`
+  // For the other kinds, the page lists the files before the download, so their zip must contain no others.
+  const runbookFiles = kind === 'everything' ? await loadRunbookFiles(request) : []
+  return saveZip(zipName, [...files, ...runbookFiles])
 }
 
+/** Returns a file name without an extension, such as one that ends in `-manifests`. */
 function buildBaseName(request: DeliveryRequest): string {
-  const { config, parcel, target } = request
-  if ((parcel === 'tool' || parcel === 'everything') && getActiveFleet(config.cluster)) return 'vclusters'
-  const suffixes = {
+  const { config, parcel: kind, target } = request
+  const hasInstallerFiles = kind === 'tool' || kind === 'everything'
+  if (hasInstallerFiles && getActiveFleet(config.cluster)) return 'vclusters'
+  const suffixesByKind = {
+    // File names use the older spelling of the installer's ID.
     tool: `-${toLegacyInstallerId(target)}`,
     text: '-values',
     manifests: '-manifests',
     everything: '',
   }
-  return buildDownloadBaseName(request) + suffixes[parcel]
+  return buildDownloadBaseName(request) + suffixesByKind[kind]
 }
 
-/**
- * Only the zip with everything includes runbooks. Other downloads list their files beforehand, and must
- * contain no others.
- */
-async function loadRunbooks(request: DeliveryRequest): Promise<readonly TargetFile[]> {
-  const { parcel, config } = request
-  if (parcel !== 'everything') return []
+async function loadRunbookFiles(request: DeliveryRequest): Promise<readonly TargetFile[]> {
+  const { config } = request
   const { buildRunbookFiles, buildFleetRunbooks } = await import('../runbook/runbook-files.ts')
   return getActiveFleet(config.cluster)
     ? buildFleetRunbooks(listFleetNames(config))

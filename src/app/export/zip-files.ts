@@ -7,9 +7,11 @@ import type { TargetFile } from '../../core/exchange/installers/index.ts'
  */
 const earliestZipDate = new Date(1980, 0, 1)
 
+const maxCompressionLevel = 9
+
 /** Creates a zip of text files, sorted by name. */
 export function zipFiles(files: readonly Pick<TargetFile, 'name' | 'text'>[]): Uint8Array<ArrayBuffer> {
-  const sorted = files.toSorted((a, b) => (a.name < b.name ? -1 : 1))
-  const entries = Object.fromEntries(sorted.map(({ name, text }) => [name, strToU8(text)]))
-  return zipSync(entries, { level: 9, mtime: earliestZipDate })
+  const sortedFiles = files.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  const bytesByFileName = Object.fromEntries(sortedFiles.map(({ name, text }) => [name, strToU8(text)]))
+  return zipSync(bytesByFileName, { level: maxCompressionLevel, mtime: earliestZipDate })
 }

@@ -14,50 +14,62 @@ import { enableAcceptComments } from '../base/state/take-team.ts'
 import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
 
+// The user can accept a finding, which means keeping the setting despite the warning. This dialog asks for
+// the reason and an optional end date, and writes them as a comment next to the setting in the values file.
+
 interface AcceptDialogProps {
   readonly finding: Finding
   readonly onClose: () => void
 }
 
-// The user can accept a finding, which means keeping the setting despite the warning. This dialog asks for
-// the reason and an optional end date, and writes them as a comment next to the setting in the values file.
-
-/** The maximum length of a reason that drafts and links allow. */
+/** The page could not load a longer reason again from a saved draft or a share link. */
 const maxReasonLength = 500
 
 /** The reason must not be blank. `until` is a date, or empty for no end. */
-const schema = z.object({ reason: z.string().check(z.regex(/\S/)), until: z.string() })
+const formSchema = z.object({ reason: z.string().check(z.regex(/\S/)), until: z.string() })
 
 export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): React.JSX.Element {
-  const id = useId()
+  const reasonInputId = useId()
+  const endDateInputId = `${reasonInputId}-until`
+  const formId = `${reasonInputId}-form`
   const { register, handleSubmit, formState } = useForm({
-    resolver: createSchemaResolver(schema),
+    resolver: createSchemaResolver(formSchema),
     defaultValues: { reason: '', until: '' },
   })
-  const { rule, title, paths } = finding
-  const accept = handleSubmit(({ reason, until }) => {
-    enableAcceptComments()
-    const acceptance = { rule, reason, until: until === '' ? null : until }
-    dispatchEdit({ text: addAcceptComment(getWizardState().view.valuesYaml, [paths], acceptance) })
+  const submit = handleSubmit(({ reason, until }) => {
+    acceptFinding(finding, reason, until === '' ? null : until)
     onClose()
   })
-  const actions = (
+  const buttons = (
     <>
-      <Button onClick={onClose}>{messages.cancel()}</Button>
-      <Button variant="primary" type="submit" form={`${id}-form`} disabled={!formState.isValid}>
-        {messages.acceptIt()}
+      <Button onClick={onClose}>{messages.cancelButton()}</Button>
+      <Button variant="primary" type="submit" form={formId} disabled={!formState.isValid}>
+        {messages.acceptButton()}
       </Button>
     </>
   )
   return (
-    <Dialog title={messages.title(title)} onClose={onClose} actions={actions}>
-      <form id={`${id}-form`} className={styles['form']} onSubmit={(event) => void accept(event)}>
-        <p>{messages.lead()}</p>
-        <label htmlFor={id}>{messages.reason()}</label>
-        <TextInput id={id} maxLength={maxReasonLength} {...register('reason')} />
-        <label htmlFor={`${id}-until`}>{messages.until()}</label>
-        <TextInput id={`${id}-until`} type="date" min={getTodayIsoDate()} {...register('until')} />
+    <Dialog title={messages.dialogTitle(finding.title)} onClose={onClose} actions={buttons}>
+      <form id={formId} className={styles['form']} onSubmit={(event) => void submit(event)}>
+        <p>{messages.introduction()}</p>
+        <label htmlFor={reasonInputId}>{messages.reasonLabel()}</label>
+        <TextInput id={reasonInputId} maxLength={maxReasonLength} {...register('reason')} />
+        <label htmlFor={endDateInputId}>{messages.endDateLabel()}</label>
+        <TextInput id={endDateInputId} type="date" min={getTodayIsoDate()} {...register('until')} />
       </form>
     </Dialog>
   )
+}
+
+function acceptFinding(finding: Finding, reason: string, endDate: string | null): void {
+  // The page ignores such comments until the check that evaluates them is switched on.
+  enableAcceptComments()
+  const { valuesYaml } = getWizardState().view
+  const pathsPerFinding = [finding.paths]
+  const newText = addAcceptComment(valuesYaml, pathsPerFinding, {
+    rule: finding.rule,
+    reason,
+    until: endDate,
+  })
+  dispatchEdit({ text: newText })
 }

@@ -6,113 +6,150 @@ import { formatDisplayDate } from '../base/text/dates.ts'
 import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage-words.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
-import { acceptMessages as words } from './messages.ts'
+import { acceptMessages } from './messages.ts'
 import type { MuteReasonsByRuleId } from '../../core/config.ts'
 
 // Lists the findings that the user or their team decided to keep, each with its reason and a button that
-// reports it again.
+// reports it again. There are three kinds: a known shortage of nodes, findings accepted by a comment or by
+// the team's file, and whole rules that older versions of this page stored as "muted".
 
-/** One row of the list. `undo` is null if the team's file accepts the finding. */
-interface AcceptedEntry {
+/** One row of the list. */
+interface Acceptance {
   readonly title: string
   readonly reason: string
   /** The last day of the acceptance; null if it has no end. */
-  readonly until: string | null
-  readonly messages: readonly string[]
-  readonly undo: (() => void) | null
+  readonly endDate: string | null
+  /** What the page would report without the acceptance. */
+  readonly findingMessages: readonly string[]
+  /** Null if the team's file accepts the finding, which the user cannot change here. */
+  readonly withdraw: (() => void) | null
 }
 
-function unmute(rule: string): void {
-  const { [rule]: _, ...mutes } = getWizardState().config.mutes
-  dispatchEdit({ mutes })
-}
-
-/** Removes the comment that accepts a finding. The code for such comments is loaded on demand. */
-const removeComment = (line: number): void =>
-  void import('../../core/checks/team/comments.ts').then(({ removeAcceptComment }) =>
-    dispatchEdit({ text: removeAcceptComment(getWizardState().view.valuesYaml, line) }),
-  )
-
-/** Rules muted by older drafts and links. */
-const listMutedEntries = (
-  mutes: MuteReasonsByRuleId,
-  mutedFindings: readonly Finding[],
-): readonly AcceptedEntry[] =>
-  Object.entries(mutes).map(([rule, reason]) => {
-    const findings = mutedFindings.filter((finding) => doesRuleIdMatchFinding(rule, finding))
-    const messages = findings.map(({ message }) => message)
-    return { title: findings[0]?.title ?? rule, reason, until: null, messages, undo: () => unmute(rule) }
-  })
-
-/**
- * `line` is the line of the accepting comment in the values file; null if the team's file accepts the
- * finding.
- */
-const listAcceptedEntries = (accepted: DerivedView['acceptedFindings']): readonly AcceptedEntry[] =>
-  accepted.map(({ finding, reason, until, line }) => ({
-    title: finding.title,
-    reason,
-    until,
-    messages: [finding.message],
-    undo: line === null ? null : () => removeComment(line),
-  }))
-
-/** The decision to start with fewer nodes than all pods need. */
-const listNodeShortageEntries = (shortage: DerivedView['nodeShortage']): readonly AcceptedEntry[] =>
-  shortage?.isAccepted
-    ? [
-        {
-          title: describeWaitingPods(shortage.pods.length),
-          reason: describeShortageRisk(shortage),
-          until: null,
-          messages: [words.startsWith(shortage.nodes)],
-          // Stating the same number of nodes again withdraws the decision.
-          undo: () => dispatchEdit((config) => setNodeCount(config, getWizardState().config.cluster.nodes)),
-        },
-      ]
-    : []
+const secondaryTextClassName = styles['would']
 
 export function AcceptedFindings(): React.JSX.Element | null {
-  const mutes = useWizard((state) => state.config.mutes)
-  const muted = useWizard((state) => state.view.mutedFindings)
-  const accepted = useWizard((state) => state.view.acceptedFindings)
-  const shortage = useWizard((state) => state.view.nodeShortage)
-  const entries = [
-    ...listNodeShortageEntries(shortage),
-    ...listAcceptedEntries(accepted),
-    ...listMutedEntries(mutes, muted),
-  ]
-  if (entries.length === 0) return null
+  const muteReasonsByRuleId = useWizard((state) => state.config.mutes)
+  const mutedFindings = useWizard((state) => state.view.mutedFindings)
+  const acceptedFindings = useWizard((state) => state.view.acceptedFindings)
+  const nodeShortage = useWizard((state) => state.view.nodeShortage)
+
+  const acceptances: Acceptance[] = []
+  if (nodeShortage?.isAccepted) acceptances.push(describeAcceptedShortage(nodeShortage))
+  acceptances.push(
+    ...acceptedFindings.map(describeAcceptedFinding),
+    ...describeMutedRules(muteReasonsByRuleId, mutedFindings),
+  )
+  if (acceptances.length === 0) return null
   return (
-    <Group title={words.accepted()}>
+    <Group title={acceptMessages.listHeading()}>
       <ul className={styles['list']}>
-        {entries.map(({ title, reason, until, messages, undo }) => (
-          <li key={`${title} ${reason} ${messages.join(' ')}`}>
-            <div className={styles['muted']}>
-              <p className={styles['what']}>{title}</p>
-              <p className={styles['why']}>{reason}</p>
-              {messages.map((message) => (
-                <p key={message} className={styles['would']}>
-                  {message}
-                </p>
-              ))}
-              {messages.length === 0 && <p className={styles['would']}>{words.findsNothing()}</p>}
-            </div>
-            <div className={styles['taken']}>
-              {until !== null && (
-                <span className={styles['would']}>{words.untilDay(formatDisplayDate(until))}</span>
-              )}
-              {undo ? (
-                <Button size="small" variant="quiet" aria-label={words.againRule(title)} onClick={undo}>
-                  {words.again()}
-                </Button>
-              ) : (
-                <span className={styles['would']}>{words.byTeam()}</span>
-              )}
-            </div>
-          </li>
+        {acceptances.map((acceptance) => (
+          <AcceptanceRow
+            key={`${acceptance.title} ${acceptance.reason} ${acceptance.findingMessages.join(' ')}`}
+            {...acceptance}
+          />
         ))}
       </ul>
     </Group>
   )
+}
+
+function AcceptanceRow({ title, reason, endDate, findingMessages, withdraw }: Acceptance): React.JSX.Element {
+  return (
+    <li>
+      <div className={styles['muted']}>
+        <p className={styles['what']}>{title}</p>
+        <p className={styles['why']}>{reason}</p>
+        {findingMessages.map((message) => (
+          <p key={message} className={secondaryTextClassName}>
+            {message}
+          </p>
+        ))}
+        {findingMessages.length === 0 && (
+          <p className={secondaryTextClassName}>{acceptMessages.noCurrentFindings()}</p>
+        )}
+      </div>
+      <div className={styles['taken']}>
+        {endDate !== null && (
+          <span className={secondaryTextClassName}>
+            {acceptMessages.untilDate(formatDisplayDate(endDate))}
+          </span>
+        )}
+        {withdraw ? (
+          <Button
+            size="small"
+            variant="quiet"
+            aria-label={acceptMessages.reportAgainAriaLabel(title)}
+            onClick={withdraw}
+          >
+            {acceptMessages.reportAgainButton()}
+          </Button>
+        ) : (
+          <span className={secondaryTextClassName}>{acceptMessages.acceptedByTeam()}</span>
+        )}
+      </div>
+    </li>
+  )
+}
+
+/** Describes the decision to start with fewer nodes than all pods need. */
+function describeAcceptedShortage(shortage: NonNullable<DerivedView['nodeShortage']>): Acceptance {
+  return {
+    title: describeWaitingPods(shortage.pods.length),
+    reason: describeShortageRisk(shortage),
+    endDate: null,
+    findingMessages: [acceptMessages.initialNodeCount(shortage.nodes)],
+    withdraw: withdrawShortageDecision,
+  }
+}
+
+/** Setting the number of nodes drops any decision about a shortage, so this sets it to its current value. */
+function withdrawShortageDecision(): void {
+  dispatchEdit((config) => {
+    const currentNodeCount = getWizardState().config.cluster.nodes
+    return setNodeCount(config, currentNodeCount)
+  })
+}
+
+function describeAcceptedFinding({
+  finding,
+  reason,
+  until,
+  line: commentLine,
+}: DerivedView['acceptedFindings'][number]): Acceptance {
+  const isAcceptedByTeam = commentLine === null
+  return {
+    title: finding.title,
+    reason,
+    endDate: until,
+    findingMessages: [finding.message],
+    withdraw: isAcceptedByTeam ? null : () => void removeComment(commentLine),
+  }
+}
+
+/** Removes the comment that accepts a finding. The code for such comments is loaded on demand. */
+async function removeComment(commentLine: number): Promise<void> {
+  const { removeAcceptComment } = await import('../../core/checks/team/comments.ts')
+  dispatchEdit({ text: removeAcceptComment(getWizardState().view.valuesYaml, commentLine) })
+}
+
+function describeMutedRules(
+  reasonsByRuleId: MuteReasonsByRuleId,
+  mutedFindings: readonly Finding[],
+): readonly Acceptance[] {
+  return Object.entries(reasonsByRuleId).map(([ruleId, reason]) => {
+    const ruleFindings = mutedFindings.filter((finding) => doesRuleIdMatchFinding(ruleId, finding))
+    return {
+      title: ruleFindings[0]?.title ?? ruleId,
+      reason,
+      endDate: null,
+      findingMessages: ruleFindings.map(({ message }) => message),
+      withdraw: () => unmuteRule(ruleId),
+    }
+  })
+}
+
+function unmuteRule(ruleId: string): void {
+  const { [ruleId]: _, ...remainingMutes } = getWizardState().config.mutes
+  dispatchEdit({ mutes: remainingMutes })
 }

@@ -1,10 +1,11 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import {
+  type DerivedView,
   type Finding,
   formatPath,
   createYamlLocator,
-  severities,
   listActionableFindings,
+  type Readiness,
 } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -29,7 +30,7 @@ import { useTeamFile } from '../base/state/team.ts'
 import { AcceptedFindings } from './AcceptedFindings.tsx'
 import styles from './Findings.module.css'
 import { combineSafeFixes } from './fix-several.ts'
-import { acceptMessages, panelMessages as messages } from './messages.ts'
+import { acceptMessages, findingsPageMessages as messages } from './messages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import { revealLine } from '../base/routing/reveal-in-output.ts'
 
@@ -39,69 +40,92 @@ const AcceptDialog = createLazyComponent(() => import('./AcceptDialog.tsx'), { f
 
 export default function Findings(): React.JSX.Element {
   const view = useWizard((state) => state.view)
-  const chart = useWizard((state) => state.config.chart)
-  const teamResult = useTeamFile()?.read
-  const { state, tone, title, warningCount } = useReadiness()
-  const locate = useMemo(() => createYamlLocator(view.valuesYaml), [view.valuesYaml])
-  const heading = useRef<HTMLHeadingElement>(null)
+  const readiness = useReadiness()
+  const yamlLocator = useMemo(() => createYamlLocator(view.valuesYaml), [view.valuesYaml])
+  const headingRef = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
-    document.title = messages.pageTitle()
-    heading.current?.focus()
+    document.title = messages.documentTitle()
+    headingRef.current?.focus()
   }, [])
   const findings = listActionableFindings(view)
-  const [errors, warnings, notes] = severities.map((severity) => {
-    const rows = findings.filter((finding) => finding.severity === severity)
-    return (
-      rows.length > 0 && (
-        <Group key={severity} title={messages[severity](rows.length)}>
-          <div className={styles['stack']}>
-            {rows.map((finding) => (
-              <FindingRow
-                key={buildFindingKey(finding)}
-                finding={finding}
-                line={locateFinding(locate, finding)?.startLine}
-              />
-            ))}
-          </div>
-        </Group>
-      )
-    )
-  })
-  // The overall status is left out if it would only repeat the heading of a group below.
-  const isStatusRedundant =
-    (state === 'unfilled' && !view.runningChanges?.hasMissingValues) ||
-    title === messages.warning(warningCount)
-  const teamRuleCount = teamResult?.ok ? (teamResult.team.rules?.length ?? 0) : 0
-  // `answers` are the results of checking what the values need from the host cluster.
-  const hasHostChecks = view.hostCheckResults.length > 0
   return (
     <div className={styles['page']}>
       <div className={styles['head']}>
-        <h1 ref={heading} tabIndex={-1}>
+        <h1 ref={headingRef} tabIndex={-1}>
           {messages.title()}
         </h1>
         <FixSeveralButton />
       </div>
-      {!isStatusRedundant && (
+      {!doesStatusRepeatHeading(readiness, view) && (
         <p className={styles['state']}>
-          <VerdictLine tone={tone}>{title}</VerdictLine>
+          <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
         </p>
       )}
-      {errors}
+      <SeverityGroup severity="error" allFindings={findings} yamlLocator={yamlLocator} />
       <ValuesToCorrect />
       <ValuesToFillIn />
-      {warnings}
-      {notes}
+      <SeverityGroup severity="warning" allFindings={findings} yamlLocator={yamlLocator} />
+      <SeverityGroup severity="info" allFindings={findings} yamlLocator={yamlLocator} />
       <AcceptedFindings />
-      <p className={styles['checked']}>
-        {state !== 'loading' && messages.checked(chart, teamRuleCount)}{' '}
-        {hasHostChecks && (
-          <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-            {messages.host()}
-          </Button>
-        )}
-      </p>
+      <CheckedRulesNote isChecking={readiness.state === 'loading'} />
     </div>
+  )
+}
+
+/**
+ * Checks whether the overall status, such as `2 warnings`, says only what the heading of a group below it
+ * says.
+ */
+function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boolean {
+  // The state `unfilled` usually counts the values to correct or fill in, which have their own groups. It can
+  // also mean that the URL left out values of a running cluster, which no group says.
+  const countsValuesToFillIn = readiness.state === 'unfilled' && !view.runningChanges?.hasMissingValues
+  const warningsHeading = messages.headingsBySeverity.warning(readiness.warningCount)
+  return countsValuesToFillIn || readiness.title === warningsHeading
+}
+
+/**
+ * Says which rules were checked, and links to the check of the host cluster if the values need anything from
+ * it.
+ */
+function CheckedRulesNote({ isChecking }: { readonly isChecking: boolean }): React.JSX.Element {
+  const chartMinor = useWizard((state) => state.config.chart)
+  const hasHostChecks = useWizard((state) => state.view.hostCheckResults.length > 0)
+  const parsedTeamFile = useTeamFile()?.read
+  const teamRuleCount = parsedTeamFile?.ok ? (parsedTeamFile.team.rules?.length ?? 0) : 0
+  return (
+    <p className={styles['checked']}>
+      {!isChecking && messages.allRulesChecked(chartMinor, teamRuleCount)}{' '}
+      {hasHostChecks && (
+        <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
+          {messages.checkHostCluster()}
+        </Button>
+      )}
+    </p>
+  )
+}
+
+interface SeverityGroupProps {
+  readonly severity: Finding['severity']
+  readonly allFindings: readonly Finding[]
+  readonly yamlLocator: ReturnType<typeof createYamlLocator>
+}
+
+function SeverityGroup({ severity, allFindings, yamlLocator }: SeverityGroupProps): React.JSX.Element | null {
+  const findings = allFindings.filter((finding) => finding.severity === severity)
+  if (findings.length === 0) return null
+  return (
+    <Group title={messages.headingsBySeverity[severity](findings.length)}>
+      <div className={styles['stack']}>
+        {findings.map((finding) => (
+          <FindingRow
+            key={buildFindingKey(finding)}
+            finding={finding}
+            line={locateFinding(yamlLocator, finding)?.startLine}
+          />
+        ))}
+      </div>
+    </Group>
   )
 }
 
@@ -111,50 +135,66 @@ interface FindingRowProps {
   readonly line: number | undefined
 }
 
+/** Shows a finding, with links to its form field and its line, and one to accept it. */
 function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
-  const [isAccepting, setAccepting] = useState(false)
-  const isReadable = useWizard((state) => state.config.invalidText === null)
-  const hasField =
-    finding.paths.length === 0 || finding.paths.some((path) => findFirstFormLocation(path) !== null)
-  const step = steps.find(({ id }) => hasField && id === findStepForFinding(finding, getWizardState()))
-  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
-  const runningStepTitle = step && isRunning ? messages.stepsOfRunning[step.id]?.() : undefined
-  const stepTitle = step && (runningStepTitle ?? translate(step.title))
-  // Accepting writes a comment at the setting, which needs a readable file. Binding findings cannot be
-  // accepted, nor can those about a line (`place`) instead of a setting.
-  const canBeAccepted = isReadable && !finding.isEnforcedByTeam && !finding.filePosition
-  const links = [
-    {
-      title: messages.goTo(stepTitle ?? messages.allSettings()),
-      onClick: () => openFindingField(finding),
-    },
-    ...(line === undefined ? [] : [{ title: messages.line(line), onClick: () => revealLine(line) }]),
-    ...(canBeAccepted ? [{ title: acceptMessages.accept(), onClick: () => setAccepting(true) }] : []),
-  ]
+  const [isAcceptDialogOpen, setAcceptDialogOpen] = useState(false)
+  const isFileParsable = useWizard((state) => state.config.invalidText === null)
+  const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
+  // Accepting writes a comment next to the setting. So the file must parse, and the finding must be about a
+  // setting and not just a position in the text.
+  const canBeAccepted = isFileParsable && !finding.isEnforcedByTeam && !finding.filePosition
+
+  const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
+  const links = [{ title: messages.goToStep(stepTitle), onClick: () => openFindingField(finding) }]
+  if (line !== undefined) links.push({ title: messages.lineNumber(line), onClick: () => revealLine(line) })
+  if (canBeAccepted)
+    links.push({ title: acceptMessages.openDialogLink(), onClick: () => setAcceptDialogOpen(true) })
   return (
     <div data-finding={finding.rule}>
       <FindingCard finding={finding} links={links} />
-      {isAccepting && <AcceptDialog finding={finding} onClose={() => setAccepting(false)} />}
+      {isAcceptDialogOpen && <AcceptDialog finding={finding} onClose={() => setAcceptDialogOpen(false)} />}
     </div>
   )
 }
 
+/**
+ * Returns the title of the form step in which the user can resolve the finding, or null if no step has its
+ * settings.
+ */
+function findStepTitle(finding: Finding, isClusterRunning: boolean): string | null {
+  const isAboutSettings = finding.paths.length > 0
+  if (isAboutSettings && !finding.paths.some(hasFormField)) return null
+  const stepId = findStepForFinding(finding, getWizardState())
+  const step = steps.find(({ id }) => id === stepId)
+  if (!step) return null
+  const getTitleWhenRunning = messages.stepTitlesWhenRunning[step.id]
+  return isClusterRunning && getTitleWhenRunning ? getTitleWhenRunning() : translate(step.title)
+}
+
+function hasFormField(path: Finding['paths'][number]): boolean {
+  return findFirstFormLocation(path) !== null
+}
+
 /** Opens the field of a finding, in its step or under "All settings", and focuses it. */
 function openFindingField(finding: Finding): void {
-  const path =
-    finding.paths.find((candidate) => findFirstFormLocation(candidate) !== null) ?? finding.paths[0]
-  if (path) openField(path)
-  else if (!openFactInput(finding)) navigate(findStepForFinding(finding, getWizardState()))
+  const path = finding.paths.find(hasFormField) ?? finding.paths[0]
+  if (path) {
+    openField(path)
+    return
+  }
+  // A finding without a path is about something other than the values, such as the chart version.
+  const wasInputOpened = openFactInput(finding)
+  if (!wasInputOpened) navigate(findStepForFinding(finding, getWizardState()))
 }
 
 /** Lists the required values that only the user can supply. */
 function ValuesToFillIn(): React.JSX.Element | null {
-  const values = useWizard((state) => state.view.valuesToFill)
-  if (values.length === 0) return null
+  const valuesToFill = useWizard((state) => state.view.valuesToFill)
+  if (valuesToFill.length === 0) return null
   return (
-    <Group title={messages.toFill(values.length)}>
+    <Group title={messages.valuesToFillIn(valuesToFill.length)}>
       <div className={styles['stack']}>
-        {values.map(({ path, title, help }) => (
+        {valuesToFill.map(({ path, title, help }) => (
           <FindingNote
             key={formatPath(path)}
             severity="info"
@@ -171,39 +211,42 @@ function ValuesToFillIn(): React.JSX.Element | null {
 /** Applies several fixes as one undo step, after a preview. */
 function FixSeveralButton(): React.JSX.Element | null {
   const [isPreviewOpen, setPreviewOpen] = useState(false)
-  const id = useId()
+  const descriptionId = useId()
   const view = useWizard((state) => state.view)
   const combinedFix = useMemo(
     () =>
-      combineSafeFixes(getWizardState().config, view, deriveConfigView, (config, patch) =>
-        computeConfigAfterAction({ type: 'fix', patch }, config),
-      ),
+      combineSafeFixes(getWizardState().config, view, {
+        deriveView: deriveConfigView,
+        applyFix: (config, patch) => computeConfigAfterAction({ type: 'fix', patch }, config),
+      }),
     [view],
   )
   if (!combinedFix) return null
-  const { patch, fixedCount, totalCount, titles } = combinedFix
+  const { patch, fixedCount, totalCount, fixedTitles } = combinedFix
   const title = messages.fixSeveral(fixedCount, totalCount)
-  const apply = (): void =>
+  const fixesOnlySome = fixedCount < totalCount
+  const applyFixes = (): void =>
     runKeepingFocus(() => {
       setPreviewOpen(false)
+      // The patch already has all changes that follow from each fix, so it is applied exactly as it is.
       dispatch({ type: 'edit-without-follow-ups', patch })
     })
   return (
     <>
       <Button
         size="small"
-        aria-describedby={fixedCount < totalCount ? id : undefined}
+        aria-describedby={fixesOnlySome ? descriptionId : undefined}
         onClick={() => setPreviewOpen(true)}
       >{`${title}…`}</Button>
-      {fixedCount < totalCount && (
-        <p id={id} className={styles['fixed']}>
-          {messages.fixes(titles.join(' · '))}
+      {fixesOnlySome && (
+        <p id={descriptionId} className={styles['fixed']}>
+          {messages.fixedFindings(fixedTitles.join(' · '))}
         </p>
       )}
       {isPreviewOpen && (
         <FixDialog
           fix={{ kind: 'safe', title, patch }}
-          onApply={apply}
+          onApply={applyFixes}
           onClose={() => setPreviewOpen(false)}
         />
       )}

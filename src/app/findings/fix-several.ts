@@ -9,56 +9,88 @@ import type { ConfigPatch, Config } from '../../core/config.ts'
 // Combines the safe fixes of several findings into one patch, for the button "Fix 3 of 5" on the Findings
 // page.
 
-interface SeveralFixes {
+interface CombinedFix {
   readonly patch: ConfigPatch
-  /** How many errors and warnings it removes, and how many there are. */
+  /** The number of errors and warnings that the patch removes. */
   readonly fixedCount: number
+  /** The number of errors and warnings before the patch. */
   readonly totalCount: number
-  /** The titles of the problems that the fixes remove, without duplicates. */
-  readonly titles: readonly string[]
+  /** The titles of the removed findings, without duplicates. */
+  readonly fixedTitles: readonly string[]
 }
 
-const listProblems = (view: DerivedView): readonly Finding[] =>
-  listActionableFindings(view).filter(({ severity }) => severity !== 'info')
+interface FixOperations {
+  /** Computes the findings of a config. */
+  readonly deriveView: (config: Config) => DerivedView
+  /** Applies the patch of a fix, along with any changes that follow from it. */
+  readonly applyFix?: (config: Config, patch: ConfigPatch) => Config
+}
 
-const buildProblemKey = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths])
-
-/** `applyAllSafeFixes` skips a fix that causes an error, so warnings are passed as errors too. */
-const toError = (finding: Finding): Finding => ({ ...finding, severity: 'error' })
+/** For a single finding, its own button is enough. */
+const minFixedCount = 2
 
 /**
- * Leaves out any fix that causes another error or warning. Returns null if the patch would remove fewer than
- * two problems.
+ * Combines the safe fixes of the errors and warnings, except any fix that causes another error or warning.
+ * Returns null if the patch would remove fewer than two findings.
  */
 export function combineSafeFixes(
   initialConfig: Config,
-  view: DerivedView,
-  deriveView: (config: Config) => DerivedView,
-  applyFix?: (config: Config, patch: ConfigPatch) => Config,
-): SeveralFixes | null {
-  const problems = listProblems(view)
-  if (problems.length < 2) return null
-  const problemKeys = new Set(problems.map(buildProblemKey))
-  const checkConfig = (candidate: Config) => ({
-    findings: listProblems(candidate === initialConfig ? view : deriveView(candidate)).map(toError),
-  })
-  const isOriginalProblem = (finding: Finding): boolean => problemKeys.has(buildProblemKey(finding))
-  const { config, findings } = applyAllSafeFixes(initialConfig, checkConfig, {
-    shouldFix: isOriginalProblem,
-    applyFix,
-  })
-  // The parts of the config that a fix can change. `aside` has the values of the user's earlier choices.
-  const { overrides, release, cluster, text, start: startingPoint, aside } = config
-  const fixedCount = problems.length - findings.length
-  if (fixedCount < 2) return null
-  const remainingKeys = new Set(findings.map(buildProblemKey))
-  const titles = new Set(
-    problems.filter((problem) => !remainingKeys.has(buildProblemKey(problem))).map(({ title }) => title),
-  )
-  return {
-    patch: { overrides, release, cluster, text, start: startingPoint, aside },
-    fixedCount,
-    totalCount: problems.length,
-    titles: [...titles],
+  initialView: DerivedView,
+  { deriveView, applyFix }: FixOperations,
+): CombinedFix | null {
+  const initialFindings = listErrorsAndWarnings(initialView)
+  if (initialFindings.length < minFixedCount) return null
+
+  // `applyAllSafeFixes` skips each fix that causes a new error. Reporting warnings to it as errors makes it
+  // also skip each fix that causes a new warning.
+  const checkStrictly = (config: Config): Pick<DerivedView, 'findings'> => {
+    const view = config === initialConfig ? initialView : deriveView(config)
+    return { findings: listErrorsAndWarnings(view).map(raiseToError) }
   }
+  const initialKeys = new Set(initialFindings.map(buildKey))
+  const shouldFix = (finding: Finding): boolean => initialKeys.has(buildKey(finding))
+  const { config: fixedConfig, findings: remainingFindings } = applyAllSafeFixes(
+    initialConfig,
+    checkStrictly,
+    { shouldFix, applyFix },
+  )
+
+  const fixedCount = initialFindings.length - remainingFindings.length
+  if (fixedCount < minFixedCount) return null
+  return {
+    patch: pickFixableParts(fixedConfig),
+    fixedCount,
+    totalCount: initialFindings.length,
+    fixedTitles: listFixedTitles(initialFindings, remainingFindings),
+  }
+}
+
+function listErrorsAndWarnings(view: DerivedView): readonly Finding[] {
+  return listActionableFindings(view).filter(({ severity }) => severity !== 'info')
+}
+
+function raiseToError(finding: Finding): Finding {
+  return { ...finding, severity: 'error' }
+}
+
+/** The key recognises a finding again after the values have changed. */
+function buildKey({ rule, paths }: Finding): string {
+  return JSON.stringify([rule, paths])
+}
+
+function listFixedTitles(
+  initialFindings: readonly Finding[],
+  remainingFindings: readonly Finding[],
+): readonly string[] {
+  const remainingKeys = new Set(remainingFindings.map(buildKey))
+  const fixedFindings = initialFindings.filter((finding) => !remainingKeys.has(buildKey(finding)))
+  return [...new Set(fixedFindings.map(({ title }) => title))]
+}
+
+/**
+ * Returns the parts of the config that a fix can change. These include the starting point (`start`) and the
+ * values saved from the user's earlier answers (`aside`).
+ */
+function pickFixableParts({ overrides, release, cluster, text, start, aside }: Config): ConfigPatch {
+  return { overrides, release, cluster, text, start, aside }
 }

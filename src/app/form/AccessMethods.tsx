@@ -35,56 +35,57 @@ import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
   label: () => t`How clients reach the API`,
-  internal: () => t`Internal only`,
-  internalHelp: () => t`From inside the host cluster, or with vcluster connect`,
-  used: () => t`Also used in the certificate and the kubeconfig.`,
+  internalOnly: () => t`Internal only`,
+  internalOnlyHelp: () => t`From inside the host cluster, or with vcluster connect`,
+  otherUsesOfAddress: () => t`Also used in the certificate and the kubeconfig.`,
   gatewayHelp: () => t`Enter the namespace and name of the Gateway, such as infra/public.`,
   networksHelp: () => t`Allowed networks, such as 10.0.0.0/8. Empty allows all.`,
   fixedIpHelp: () => t`Some load balancers need an annotation instead.`,
   quota: () => t`Quota`,
   quotaNote: () => t`The API takes one of the load balancers that the quota allows.`,
-  passthrough: () => t`Your Ingress controller needs TLS passthrough. The host check cannot verify this.`,
-  showHow: () => t`Show how`,
-  how: () =>
+  passthroughNeeded: () =>
+    t`Your Ingress controller needs TLS passthrough. The host check cannot verify this.`,
+  showInstructions: () => t`Show how`,
+  passthroughInstructions: () =>
     t`ingress-nginx needs the flag --enable-ssl-passthrough. With its Helm chart, set controller.extraArgs.enable-ssl-passthrough to "true". Without it, clients see the certificate of the controller.`,
 }
 
-/**
- * Matches the settings that `MethodFields` renders as a `ConditionalTextField`, and therefore leaves out of
- * the generic fields.
- */
-const customFieldPattern = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
+/** This answer exposes nothing, so the API can be reached only from the host cluster. */
+const internalOnlyAnswerId = 'host'
 
-const chooseMethod = (id: string): void => {
-  setLastFocusedField(accessQuestion.paths[0]?.split('.') ?? null, accessQuestion.questionId)
-  dispatchAnswer(accessQuestion, id)
-}
+/** Matches the paths of the settings that have a text field of their own in `MethodFields`. */
+const customFieldPathPattern = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
 
-/**
- * The ways to reach the API, each with its fields. The address is one field, although several settings need
- * it.
- */
+/** Offers the ways to reach the API, and shows the fields of the selected one. */
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
-  const chosenId = useWizard((state) => accessQuestion.read(state))
-  const pendingId = useQueuedAnswer(accessQuestion)
+  const appliedMethodId = useWizard((state) => accessQuestion.read(state))
+  // An answer that was clicked but is not applied yet is already shown as selected.
+  const queuedMethodId = useQueuedAnswer(accessQuestion)
   const offeredIds = useDeepEqualSelector((state) => accessQuestion.answers(state).map(({ value }) => value))
-  const methods = accessMethods.filter(({ id }) => offeredIds.includes(id))
-  const method = methods.find(({ id }) => id === chosenId)
+  const offeredMethods = accessMethods.filter(({ id }) => offeredIds.includes(id))
+  const appliedMethod = offeredMethods.find(({ id }) => id === appliedMethodId)
   return (
     <RadioRows
       label={messages.label()}
       anchor={accessQuestion.questionId}
       rows={[
-        { id: 'host', title: messages.internal(), help: messages.internalHelp() },
-        ...methods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
+        { id: internalOnlyAnswerId, title: messages.internalOnly(), help: messages.internalOnlyHelp() },
+        ...offeredMethods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
       ]}
-      chosen={pendingId ?? chosenId}
-      onChoose={chooseMethod}
+      chosen={queuedMethodId ?? appliedMethodId}
+      onChoose={selectMethod}
     >
       <AlsoChangedSettingsNote controlId={accessQuestion.questionId} stepId="access" />
-      {method && <MethodFields method={method} group={group} />}
+      {appliedMethod && <MethodFields method={appliedMethod} group={group} />}
     </RadioRows>
   )
+}
+
+function selectMethod(methodId: string): void {
+  // Answering counts as focusing the question, so that the page shows which setting the user is editing.
+  const mainSettingPath = accessQuestion.paths[0]?.split('.') ?? null
+  setLastFocusedField(mainSettingPath, accessQuestion.questionId)
+  dispatchAnswer(accessQuestion, methodId)
 }
 
 interface MethodFieldsProps {
@@ -92,32 +93,33 @@ interface MethodFieldsProps {
   readonly group: FieldGroup
 }
 
-/** The fields of the chosen access method, and its findings. */
+/** Shows the findings and fields of the selected access method. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   const isUnderQuota = useWizard(({ config, view }) => hasQuota(config, view))
-  // The additional fields (`more`) of the group's rows, without those that are rendered by hand below.
-  const genericEntries = useMemo(
-    () =>
-      (group.rows ?? [])
-        .flatMap(({ followUpEntries = [] }) => followUpEntries)
-        .filter((entry) => 'path' in entry && !customFieldPattern.test(entry.path)),
-    [group],
-  )
+  const genericEntries = useMemo(() => {
+    const followUpEntries = (group.rows ?? []).flatMap((row) => row.followUpEntries ?? [])
+    return followUpEntries.filter((entry) => 'path' in entry && !customFieldPathPattern.test(entry.path))
+  }, [group])
+  const isLoadBalancer = method.id === 'load-balancer'
   return (
     <>
       <FieldFindings anchors={[accessQuestion.questionId]} />
       <Panel>
-        {method.id === 'load-balancer' && <LoadBalancerScheme />}
+        {isLoadBalancer && <LoadBalancerScheme />}
         <ConditionalTextField
-          entry={addressInput}
-          name="access-address"
-          help={(value) => (value === '' ? method.addressHelp() : messages.used())}
-          below={method.id === 'ingress' && <PassthroughNote />}
+          id="access-address"
+          definition={addressInput}
+          getHelp={(address) => (address === '' ? method.addressHelp() : messages.otherUsesOfAddress())}
+          contentBelow={method.id === 'ingress' && <PassthroughNote />}
         />
-        <ConditionalTextField entry={gatewayInput} name="access-gateway" help={messages.gatewayHelp} />
-        <ConditionalTextField entry={sourceRangesInput} name="access-networks" help={messages.networksHelp} />
-        <ConditionalTextField entry={fixedIpInput} name="access-ip" help={messages.fixedIpHelp} />
-        {method.id === 'load-balancer' && isUnderQuota && (
+        <ConditionalTextField id="access-gateway" definition={gatewayInput} getHelp={messages.gatewayHelp} />
+        <ConditionalTextField
+          id="access-networks"
+          definition={sourceRangesInput}
+          getHelp={messages.networksHelp}
+        />
+        <ConditionalTextField id="access-ip" definition={fixedIpInput} getHelp={messages.fixedIpHelp} />
+        {isLoadBalancer && isUnderQuota && (
           <LabelledRow title={messages.quota()} note={messages.quotaNote()} />
         )}
         <Entries entries={genericEntries} />
@@ -126,75 +128,75 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   )
 }
 
-interface TextEntryFieldProps {
-  readonly entry: MultiSettingTextInput
-  readonly name: TextFieldName
-  readonly help: (value: string) => string
-  readonly below?: React.ReactNode
+interface TextFieldProps {
+  readonly id: TextFieldName
+  /**
+   * Says when the field applies and how to read its value. One field may stand for several settings, as the
+   * address of the API does.
+   */
+  readonly definition: MultiSettingTextInput
+  readonly getHelp: (savedValue: string) => string
+  readonly contentBelow?: React.ReactNode
 }
 
-/**
- * The field for a `MultiSettingTextInput`, such as the address of the API. Hidden while the entry's condition
- * does not hold.
- */
-function ConditionalTextField(props: TextEntryFieldProps): React.ReactNode {
-  const isShown = useWizard(({ config, view }) => props.entry.when?.(config, view) !== false)
-  return isShown && <TextEntryField {...props} />
+/** Shows the field only while the condition of its definition holds, or if it has none. */
+function ConditionalTextField(props: TextFieldProps): React.ReactNode {
+  const isShown = useWizard(({ config, view }) => props.definition.when?.(config, view) ?? true)
+  return isShown && <TextField {...props} />
 }
 
-function TextEntryField({ entry, name: id, help, below }: TextEntryFieldProps): React.JSX.Element {
-  const ids = buildFieldIds(id)
-  const path = useWizard(entry.path)
-  const value = useWizard(entry.read) ?? ''
-  // `openValues` are the required values that the user has yet to fill in.
-  const isRequired = useWizard(({ view }) =>
-    view.valuesToFill.some((openValue) => openValue.path.join('.') === path),
+function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): React.JSX.Element {
+  const dottedPath = useWizard(definition.path)
+  const savedValue = useWizard(definition.read) ?? ''
+  const isRequiredValueMissing = useWizard(({ view }) =>
+    view.valuesToFill.some(({ path }) => path.join('.') === dottedPath),
   )
-  const input = useTextField(findTextField(id))
-  const { content, error } = input
-  const tagId = `${id}-open`
-  const mustBeFilledIn = isRequired && content === ''
+  const field = findTextField(id)
+  const fieldState = useTextField(field)
+  const { content: typedText, error } = fieldState
+
+  const shouldShowFillInBadge = isRequiredValueMissing && typedText === ''
+  const fillInBadgeId = `${id}-open`
+  const descriptionIds = [buildFieldIds(id).describedBy({ hasError: error !== null })]
+  if (shouldShowFillInBadge) descriptionIds.push(fillInBadgeId)
   return (
     <FieldFrame
       id={id}
-      title={findTextField(id).title()}
-      anchors={[path]}
-      path={path.split('.')}
-      help={help(value)}
+      title={field.title()}
+      anchors={[dottedPath]}
+      path={dottedPath.split('.')}
+      help={getHelp(savedValue)}
+      // These fields show neither the value of the running release nor the consequences of the setting.
       was={null}
       inUse={null}
       error={error}
-      below={below}
+      below={contentBelow}
     >
-      <ToFillIn id={tagId} label={mustBeFilledIn ? formMessages.toFillIn() : null}>
-        <TextInput
-          {...buildInputProps(id, input)}
-          mono
-          aria-describedby={[
-            ids.describedBy({ hasError: error !== null }),
-            ...(mustBeFilledIn ? [tagId] : []),
-          ].join(' ')}
-        />
+      <ToFillIn id={fillInBadgeId} label={shouldShowFillInBadge ? formMessages.toFillIn() : null}>
+        <TextInput {...buildInputProps(id, fieldState)} mono aria-describedby={descriptionIds.join(' ')} />
       </ToFillIn>
     </FieldFrame>
   )
 }
 
-/** ingress-nginx passes TLS through only with a flag that no object of the cluster shows. */
+/**
+ * Reminds the user that ingress-nginx passes TLS through only with a flag, which no object of the cluster
+ * shows.
+ */
 function PassthroughNote(): React.JSX.Element | null {
   const isNeeded = useWizard(({ view }) =>
     view.findings.some(({ rule }) => rule === 'ingress-passthrough-flag'),
   )
-  const [isShown, setShown] = useState(false)
+  const [isExpanded, setExpanded] = useState(false)
   if (!isNeeded) return null
   return (
     <div className={styles['note']}>
       <Icon name="info" size={14} />
-      <span>{messages.passthrough()}</span>
-      <Button size="small" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-        {messages.showHow()}
+      <span>{messages.passthroughNeeded()}</span>
+      <Button size="small" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        {messages.showInstructions()}
       </Button>
-      {isShown && <p>{messages.how()}</p>}
+      {isExpanded && <p>{messages.passthroughInstructions()}</p>}
     </div>
   )
 }

@@ -11,7 +11,7 @@ const named: Config = {
   release: { name: 'team-a', namespace: 'vcluster-team-a', isUpgrade: false },
 }
 
-beforeEach(() => setExportChoices({ target: null, shell: 'posix', isLinked: true, ociChart: '' }))
+beforeEach(() => setExportChoices({ target: null, shell: 'posix', shouldEmbedShareLink: true, ociChart: '' }))
 
 async function openInstall(config: Config): Promise<TestPage> {
   const page = await openPage({ config, at: 'install' })

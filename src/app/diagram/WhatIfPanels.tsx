@@ -1,0 +1,180 @@
+import {
+  describeFailureEffects,
+  type Failure,
+  listFailedNodes,
+  type PlannedInstallation,
+  buildSpreadRulePatch,
+  listRecoverySteps,
+  findDomainWithoutSpreadRule,
+  isBlockedByTaintedNodes,
+} from '../../core/cluster/failures/index.ts'
+import { type RunningOutcome, predictRunningOutcomes } from '../../core/cluster/host/index.ts'
+import { pickStatedReleaseFields } from '../../core/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { getWizardState, useWizard } from '../base/state/store.ts'
+import { useWhatIfState } from '../base/state/what-if.ts'
+import { usePlannedInstallation } from './installation.ts'
+import { whatIfMessages as messages } from './messages.ts'
+import styles from './WhatIf.module.css'
+
+// The panels of the "What if" page, which simulates failures. They say what still works, how to recover, and
+// which scheduling rule would keep the pods apart.
+
+type EffectTone = 'ok' | 'warning' | 'error'
+
+interface SimulatedFailureProps {
+  readonly installation: PlannedInstallation
+  readonly failure: Failure | null
+}
+
+const tonesByClusterState = {
+  down: 'error',
+  unknown: 'warning',
+  partly: 'warning',
+  works: 'ok',
+} as const satisfies Readonly<Record<RunningOutcome['state'], EffectTone>>
+
+/** Matches the placeholder in a command such as `kubectl uncordon NODE`. */
+const nodePlaceholderPattern = /\bNODE\b/
+
+/**
+ * Lists the functions of the virtual cluster, such as its API and DNS, and whether each still works after the
+ * failure.
+ */
+export function EffectsOnPlannedCluster({ installation, failure }: SimulatedFailureProps): React.JSX.Element {
+  return (
+    <section className={styles['result']} aria-label={messages.whatStillWorks()}>
+      <dl>
+        {describeFailureEffects(installation, failure).map((effect) => (
+          <Effect key={effect.about} title={effect.title} tone={effect.tone} text={effect.text} />
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+/**
+ * Shows how the failure affects the virtual clusters that already run on the host, according to the pasted
+ * kubectl output.
+ */
+export function EffectsOnRunningClusters({
+  failure,
+}: Pick<SimulatedFailureProps, 'failure'>): React.JSX.Element | null {
+  const hostFacts = useWizard(({ config }) => config.host)
+  if (!hostFacts) return null
+  const failedNodeNames = new Set(failure ? listFailedNodes(failure) : [])
+  const outcomes = predictRunningOutcomes(hostFacts, failedNodeNames)
+  if (!outcomes) return null
+  return (
+    <section className={styles['result']} aria-label={messages.runningClusters()}>
+      <h2>{messages.runningClusters()}</h2>
+      <dl>
+        {outcomes.map(({ namespace, name, state, text }) => (
+          <Effect key={`${namespace}/${name}`} title={name} tone={tonesByClusterState[state]} text={text} />
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+interface EffectProps {
+  readonly title: string
+  readonly tone: EffectTone
+  readonly text: string
+}
+
+function Effect({ title, tone, text }: EffectProps): React.JSX.Element {
+  return (
+    <div>
+      <dt className={styles[tone]}>
+        <Icon name={tone === 'ok' ? 'check' : tone} size={15} />
+        <span>{title}</span>
+      </dt>
+      <dd>{text}</dd>
+    </div>
+  )
+}
+
+interface FailureRecoveryStepsProps {
+  readonly installation: PlannedInstallation
+  readonly failure: Failure
+}
+
+/** Lists what to do after the failure. If a node has really failed, the commands have its name. */
+export function FailureRecoverySteps({
+  installation,
+  failure,
+}: FailureRecoveryStepsProps): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const nodeName = useWhatIfState((state) => state.realFailedNodeName) ?? 'NODE'
+  const steps = listRecoverySteps(installation, failure, pickStatedReleaseFields(config))
+  return (
+    <section className={styles['steps']}>
+      <h2>{messages.recoveryHeading()}</h2>
+      {steps.length === 0 && <p>{messages.recoversByItself()}</p>}
+      {steps.length > 0 && (
+        <ol>
+          {steps.map(({ text, command }) => (
+            <li key={text}>
+              {text}
+              {command && <CopyableCommand command={command.replace(nodePlaceholderPattern, nodeName)} />}
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  )
+}
+
+function CopyableCommand({ command }: { readonly command: string }): React.JSX.Element {
+  return (
+    <span className={styles['command']}>
+      <code>{command}</code>
+      <CopyButton getText={() => command} contentName={command} />
+    </span>
+  )
+}
+
+/**
+ * Warns if no scheduling rule keeps the pods on different nodes or in different zones, and offers to add one.
+ */
+export function SpreadRuleAdvice(): React.JSX.Element | null {
+  // The page usually simulates the worst placement, but only the probable one shows whether a rule can help.
+  const plannedInstallation = usePlannedInstallation()
+  const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
+  if (!plannedInstallation) return null
+  const unspreadLevel = findDomainWithoutSpreadRule(plannedInstallation)
+  if (!unspreadLevel) return null
+  const addSpreadRule = (): void => {
+    const { config, view } = getWizardState()
+    dispatchEdit(buildSpreadRulePatch(unspreadLevel, plannedInstallation, config, view.effective))
+  }
+  return (
+    <p className={styles['advice']}>
+      <Icon name="warning" size={15} />
+      <span>{explainMissingSpread(plannedInstallation, unspreadLevel)}</span>
+      {hasRealFailure ? (
+        <span>{messages.addSpreadRuleLater()}</span>
+      ) : (
+        <Button variant="link" onClick={addSpreadRule}>
+          {messages.addSpreadRule()}
+        </Button>
+      )}
+    </p>
+  )
+}
+
+function explainMissingSpread(
+  { workloads, nodes }: PlannedInstallation,
+  unspreadLevel: 'node' | 'zone',
+): string {
+  if (workloads.some((workload) => isBlockedByTaintedNodes(workload, nodes)))
+    return messages.taintedNodesBlockPods()
+  const placementRules = workloads.flatMap((workload) => workload.placementRules)
+  const hasRequiredZoneRule = placementRules.some((rule) => rule.isRequired && rule.domainKind === 'zone')
+  if (unspreadLevel === 'zone' && hasRequiredZoneRule) return messages.podMayLeaveZone()
+  return messages.noSpreadRule[unspreadLevel]()
+}
