@@ -15,7 +15,7 @@ import { findHelpText } from '../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../wizard/help/setting-title.ts'
 import { formatFullPath } from '../wizard/search/path-text.ts'
 import { isPathQuery } from '../wizard/search/query.ts'
-import { buildSearchIndex, type SearchIndex, searchSettings } from '../wizard/search/search.ts'
+import { searchSettings } from '../wizard/search/search.ts'
 import type { SearchEntry } from '../wizard/search/search-entries.ts'
 import {
   describeDefaultValue,
@@ -28,6 +28,7 @@ import { formatColumns, toLogSafeText } from './safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { UsageError } from './usage-error.ts'
 import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
+import { type SearchIndex, buildSearchIndex } from '../wizard/search/search-index.ts'
 
 // The part of `explain` that deals with settings: it describes the setting at a path, or searches the
 // settings for words.

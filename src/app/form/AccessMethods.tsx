@@ -6,7 +6,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { accessMethods, accessQuestion, type AccessMethod } from '../../wizard/steps/access/methods.ts'
+import { accessMethods, type AccessMethod } from '../../wizard/steps/access/methods.ts'
 import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
 import type { FieldGroup, MultiSettingTextInput } from '../../wizard/form/step.ts'
 import {
@@ -29,6 +29,7 @@ import { FieldFrame } from './FieldFrame.tsx'
 import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from './messages.ts'
 import { RadioRows } from './RadioRows.tsx'
+import { accessQuestion } from '../../wizard/steps/access/access-question.ts'
 
 // The main question of the Access step: how clients reach the API of the virtual cluster, such as through a
 // load balancer or an Ingress.

@@ -3,13 +3,7 @@ import { getAtPath, type JsonObject } from '../../core/index.ts'
 import { EmptyState, Kbd } from '../../ui/Text.tsx'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { splitQueryWords } from '../../wizard/search/query.ts'
-import {
-  type FoundSetting,
-  buildSearchIndex,
-  buildUserPathIndex,
-  type SearchIndex,
-  searchSettings,
-} from '../../wizard/search/search.ts'
+import { type FoundSetting, searchSettings } from '../../wizard/search/search.ts'
 import { useSearchQuery } from '../base/routing/setting-address.ts'
 import { useWizard } from '../base/state/store.ts'
 import { listSearchGuides } from './guides.ts'
@@ -20,6 +14,7 @@ import { SearchResultOption } from './SearchResultOption.tsx'
 import { useLifetimes } from './use-lifetimes.ts'
 import type { FilterName } from './tree-filters.ts'
 import type { FormState } from '../../wizard/form/step.ts'
+import { type SearchIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 // The results of the settings search, grouped by where they lead. A result is a setting, or a "guide" that
 // leads to a feature, a view or a chapter of the runbook.

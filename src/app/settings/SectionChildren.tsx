@@ -5,7 +5,6 @@ import { Count, VisuallyHidden } from '../../ui/Text.tsx'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
-import { buildGenericField, findWizardField } from '../../wizard/help/setting-words.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
 import { formatSettingsAddress } from '../base/routing/setting-address.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
@@ -17,6 +16,7 @@ import { settingDetailMessages } from './messages.ts'
 import { formatRowLabel, listRowFindings } from './row-summary.ts'
 import { SettingTags } from './SettingTags.tsx'
 import { isWildcardKey } from './tree.ts'
+import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
 
 // Shows the content of a section in the view "All settings": a form field for each plain setting, and a link
 // to each subsection.

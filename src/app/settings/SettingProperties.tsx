@@ -6,16 +6,15 @@ import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import {
   describeAllowedValues,
   describeDefaultValue,
-  buildGenericField,
   describeSettingType,
   describeSettingVersions,
-  findWizardField,
 } from '../../wizard/help/setting-words.ts'
 import { useWizard } from '../base/state/store.ts'
 import { settingPropertyMessages as messages } from './messages.ts'
 import { useLifetimes } from './use-lifetimes.ts'
 import styles from './SettingDetail.module.css'
 import { SettingTags } from './SettingTags.tsx'
+import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
 
 // Lists the properties of a setting in the view "All settings": its type, default and allowed values, the
 // chart versions that have it, and the step of the wizard that edits it.

@@ -75,7 +75,7 @@ function listSetUpGuides(): readonly Guide[] {
 }
 
 /**
- * Creates a guide to a part of the form. It has no keywords, because `need-phrases.ts` lists the queries that
+ * Creates a guide to a part of the form. It has no keywords, because `search/goals.ts` lists the queries that
  * lead to it.
  */
 function createFormGuide(guide: Omit<Guide, 'keywords'>): Guide {

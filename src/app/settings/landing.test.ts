@@ -6,12 +6,13 @@ import {
   chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
-import { buildSearchIndex, searchSettings } from '../../wizard/search/search.ts'
+import { searchSettings } from '../../wizard/search/search.ts'
 import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizard/steps/field-index.ts'
 import { isEntryShown } from '../form/shown.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './landing.ts'
 import type { Config } from '../../core/config.ts'
+import { buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 async function searchIn(config: Config) {
   const catalog = await loadCatalog(config.chart)

@@ -1,9 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { type Catalog, loadSettingLifetimes, loadCatalog, chartMinorsNewestFirst } from '../../core/index.ts'
 import { type LoadedLifetimes } from '../../wizard/search/search-entries.ts'
-import { buildSearchIndex, buildUserPathIndex, searchSettings } from '../../wizard/search/search.ts'
+import { searchSettings } from '../../wizard/search/search.ts'
 import { listSearchGuides } from './guides.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import { buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 let catalog: Catalog
 let lifetimes: LoadedLifetimes

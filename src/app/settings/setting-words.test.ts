@@ -14,14 +14,13 @@ import {
 import {
   describeAllowedValues,
   describeDefaultValue,
-  buildGenericField,
   describeSettingType,
   describeSettingVersions,
-  findWizardField,
 } from '../../wizard/help/setting-words.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { chooseControlKind } from '../form/control-kind.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
 
 async function factsOf(minor: string): Promise<Catalog> {
   const catalog = await loadCatalog(minor)

@@ -1,12 +1,12 @@
 import { apply } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
-import { withItemsInOrder } from '../set-ups/merge.ts'
 import { listEarlierAnswers, hasSavedValues, rewriteSavedValues, withEarlierAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildFormState } from './question-input.ts'
 import { findValuesToSave, restoreSavedValues, type SavedValues } from './saved-values.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import type { SavedAnswer, Config } from '../../core/config.ts'
+import { withItemsInOrder } from '../set-ups/item-order.ts'
 
 // Changes the answer to a question, and saves the settings that the new answer removes, so that switching
 // back restores them. A set-up is a feature that takes several settings, such as a proxy.

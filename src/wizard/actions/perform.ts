@@ -77,8 +77,8 @@ function runActionHandler(config: Config, action: Action, patch: ConfigPatch, ch
     case 'fix': {
       // A fix that changes the backing store first answers that question, which also adapts volumes and
       // replicas.
-      const [configWithStore, remainingPatch] = chooseStoreForFix(config, patch, charts)
-      return applyPatchWithFollowUps(configWithStore, remainingPatch, charts)
+      const { answeredConfig, remainingPatch } = chooseStoreForFix(config, patch, charts)
+      return applyPatchWithFollowUps(answeredConfig, remainingPatch, charts)
     }
     case 'edit':
       return applyPatchWithFollowUps(config, patch, charts)

@@ -85,7 +85,12 @@ export function restoreSavedValues(
     itemKey === undefined
       ? mayOverwriteSetting(conflict, write)
       : mayOverwriteListItem(conflict.path, itemKey, write)
-  const overrides = mergeChanges(configAfter.overrides, baseValues, valuesToRestore, mayOverwrite)
+  const overrides = mergeChanges({
+    current: configAfter.overrides,
+    base: baseValues,
+    incoming: valuesToRestore,
+    mayOverwrite,
+  })
 
   const restoredConfig = apply(configAfter, userFacts ? { overrides, cluster: userFacts } : { overrides })
   return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, charts)

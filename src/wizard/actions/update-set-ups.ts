@@ -52,7 +52,7 @@ function suspendSetUp(setUp: SetUp, config: Config): Config {
   const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
   // Applying the changes from the remaining to the full overrides to an empty map gives just the removed
   // settings.
-  const removedValues = mergeChanges({}, remainingOverrides, config.overrides)
+  const removedValues = mergeChanges({ current: {}, base: remainingOverrides, incoming: config.overrides })
   if (isSameJson(removedValues, {})) return clearSuspendedValues(setUp, config)
   const suspendedConfig = apply(config, { overrides: remainingOverrides })
   return storeSuspendedValues(setUp, suspendedConfig, removedValues)
@@ -62,7 +62,7 @@ function suspendSetUp(setUp: SetUp, config: Config): Config {
 function resumeSetUp(setUp: SetUp, config: Config): Config {
   const suspendedValues = readSuspendedValues(setUp, config) ?? {}
   // Compared with an empty map, every stored setting is a change to apply.
-  const overrides = mergeChanges(config.overrides, {}, suspendedValues)
+  const overrides = mergeChanges({ current: config.overrides, base: {}, incoming: suspendedValues })
   return apply(clearSuspendedValues(setUp, config), { overrides })
 }
 

@@ -131,7 +131,7 @@ export function controlsOf(config: Config): readonly Control[] {
   const synced = syncedEntries.get(config.chart) ?? []
   return [
     ...questions.map((question) => controlFor(question, input)),
-    ...synced.map((entry) => controlFor(defineEntryQuestion('workloads', entry), input, entry)),
+    ...synced.map((entry) => controlFor(defineEntryQuestion({ step: 'workloads', entry }), input, entry)),
   ].filter(({ answers }) => answers.length > 1 && resolveDeploymentMode(config) === null)
 }
 

@@ -21,27 +21,19 @@ import { exportKubeConfigHelp } from './export-kubeconfig.ts'
 import { genericSyncHelp } from './generic-sync.ts'
 import { kubernetesComponentsHelp } from './kubernetes.ts'
 import { autoNodesHelp, privateNodesHelp } from './nodes.ts'
-import {
-  integrationsHelp,
-  platformHelp,
-  generalHelp,
-  networkingHelp,
-  centralAdmissionHelp,
-  limitsHelp,
-  networkPolicyHelp,
-  rbacHelp,
-} from './platform.ts'
+import { generalHelp } from './general.ts'
+import { integrationsHelp } from './integrations.ts'
+import { networkingHelp } from './networking.ts'
+import { platformHelp } from './platform.ts'
+import { centralAdmissionHelp, limitsHelp, networkPolicyHelp } from './policies.ts'
+import { rbacHelp } from './rbac.ts'
 import { pluginsHelp } from './plugins.ts'
 import { availabilityHelp, volumeHelp, placementHelp, podHelp } from './pods.ts'
 import { legacySnapshotsHelp, snapshotsHelp } from './snapshots.ts'
-import { backingStoreHelp, controlPlaneSectionsHelp, statefulSetHelp, storeSettingsHelp } from './stores.ts'
-import {
-  syncFromHostHelp,
-  syncGatewayApiHelp,
-  syncGatewaysHelp,
-  syncPodsHelp,
-  syncToHostHelp,
-} from './sync.ts'
+import { controlPlaneSectionsHelp, statefulSetHelp } from './control-plane-sections.ts'
+import { backingStoreHelp, storeSettingsHelp } from './stores.ts'
+import { syncFromHostHelp, syncGatewaysHelp } from './sync-from-host.ts'
+import { syncGatewayApiHelp, syncPodsHelp, syncToHostHelp } from './sync.ts'
 export { type HelpTable, type SettingHelp } from '../form/step.ts'
 
 /**

@@ -1,9 +1,9 @@
 import type { HelpTable } from '../form/step.ts'
 import { nestHelp } from './object-settings.ts'
 
-// The help texts for the pods of the control plane: images, scheduling, replicas and volumes. Each table maps
-// the dotted path of a setting to its title and help. `[]` stands for a list item, and the key `''` for the
-// section itself. `nestHelp(path, table)` puts a table below a path.
+// The help texts for the pods of the control plane, etcd and CoreDNS: images, scheduling, replicas and
+// volumes. Each table maps the dotted path of a setting to its help. `nestHelp(path, table)` puts a table
+// below a path.
 
 /** Images, security contexts, probes and other settings of the control-plane pods. */
 export const podHelp: HelpTable = nestHelp('controlPlane', {
@@ -179,7 +179,10 @@ export const placementHelp: HelpTable = nestHelp('controlPlane', {
   },
 })
 
-/** Replicas, resources and disruption budgets. */
+/**
+ * Replicas, resources and disruption budgets. The paths are written in full, because one of them is outside
+ * `controlPlane`: the manifests for the host cluster, which can hold further budgets.
+ */
 export const availabilityHelp: HelpTable = {
   'controlPlane.statefulSet.highAvailability.replicas': {
     help: 'Number of control-plane pods. All of them serve the API, and one is the leader. SQLite supports only one; with embedded etcd, use an odd number.',

@@ -1,20 +1,19 @@
-import type { Path } from '../../core/index.ts'
+import { groupItems, type Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { fieldsWithoutLens } from '../steps/field-index.ts'
 import { findHelpEntry } from './index.ts'
 
-/** The titles of the wizard's fields. If two fields have the same path, the first one wins. */
-const fieldTitlesByPath = new Map(
-  // A Map keeps the last entry for a key, so the list is reversed.
-  fieldsWithoutLens.map(({ path, title }) => [path, title] as const).toReversed(),
-)
+/** The wizard's fields that edit a whole setting, by its dotted path. A few paths have two fields. */
+const fieldsByPath = groupItems(fieldsWithoutLens, ({ path }) => path)
 
 /**
- * Returns the translated title of a setting or section: that of its field in the wizard, or else that of its
- * help entry.
+ * Returns the translated title of a setting or section: that of its first field in the wizard, or else that
+ * of its help entry. A path without a help entry has no title, even if it has a field.
  */
 export function findTranslatedSettingTitle(path: Path): string | undefined {
-  const entry = findHelpEntry(path)
-  const title = entry && (fieldTitlesByPath.get(path.join('.')) ?? entry.title)
+  const helpEntry = findHelpEntry(path)
+  if (!helpEntry) return undefined
+  const firstField = fieldsByPath.get(path.join('.'))?.[0]
+  const title = firstField?.title ?? helpEntry.title
   return title === undefined ? undefined : translate(title)
 }

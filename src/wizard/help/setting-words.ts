@@ -2,22 +2,15 @@ import {
   type ChartSetting,
   type ChartSettingType,
   dumpYamlFragment,
-  groupItems,
   isObject,
   type Json,
   type Lifetime,
   chartMinorsNewestFirst,
-  type Path,
 } from '../../core/index.ts'
 import { pluralSuffix, t } from '../../i18n/index.ts'
-import { findHelpText } from './index.ts'
-import { findTranslatedSettingTitle } from './setting-title.ts'
-import { fieldsWithoutLens } from '../steps/field-index.ts'
-import type { FormState, FieldEntry, FieldFormat } from '../form/step.ts'
-import { formatFullPath } from '../search/path-text.ts'
+import type { FieldEntry, FieldFormat } from '../form/step.ts'
 
-// Describes any setting of the chart in words: its type, allowed values, default and versions. It also
-// provides a form field for every setting, including those that no wizard step has.
+// Describes any setting of the chart in words: its type, allowed values, default and versions.
 
 const formatDescriptions: Readonly<Record<FieldFormat, () => string>> = {
   quantity: () => t`a Kubernetes quantity: 500m, 2Gi`,
@@ -33,19 +26,19 @@ const formatDescriptions: Readonly<Record<FieldFormat, () => string>> = {
 }
 
 /**
- * Describes which values a setting accepts in addition to its type; null if any value of the type is valid.
+ * Describes which values a setting accepts, beyond its type. The limits come from the chart's schema and from
+ * the setting's form field. Returns null if any value of the type is valid.
  */
 export function describeAllowedValues(
   { pattern, minLength }: ChartSetting,
   { options, format }: FieldEntry,
 ): string | null {
-  const parts = [
-    options && options.filter((option) => option !== '').join(', '),
-    format && formatDescriptions[format](),
-    pattern !== undefined && t`must match ${pattern}`,
-    minLength !== undefined && t`at least ${minLength} character${pluralSuffix(minLength)}`,
-  ].filter((part) => typeof part === 'string')
-  return parts.length > 0 ? parts.join('; ') : null
+  const limits: string[] = []
+  if (options) limits.push(options.filter((option) => option !== '').join(', '))
+  if (format) limits.push(formatDescriptions[format]())
+  if (pattern !== undefined) limits.push(t`must match ${pattern}`)
+  if (minLength !== undefined) limits.push(t`at least ${minLength} character${pluralSuffix(minLength)}`)
+  return limits.length > 0 ? limits.join('; ') : null
 }
 
 /** Formats a default as in a values file, or describes a missing or empty one. May have several lines. */
@@ -55,55 +48,6 @@ export function describeDefaultValue(value: Json | undefined): string {
   if (Array.isArray(value) && value.length === 0) return t`empty list`
   if (isObject(value) && Object.keys(value).length === 0) return t`empty map`
   return dumpYamlFragment(value)
-}
-
-/**
- * Accepted values of strings that no step covers, by the end of their path. Sources: the Kubernetes API
- * reference (containers, taints, label selectors, network policies, admission webhooks, Ingress), the Pod
- * Security Standards, and the sections of snapshots.auto.storage.
- */
-const optionsByPathEnd: Readonly<Record<string, readonly string[]>> = {
-  imagePullPolicy: ['', 'IfNotPresent', 'Always', 'Never'],
-  'taints.[].effect': ['NoSchedule', 'PreferNoSchedule', 'NoExecute'],
-  'matchExpressions.[].operator': ['In', 'NotIn', 'Exists', 'DoesNotExist'],
-  'addVolumeMounts.[].mountPropagation': ['', 'None', 'HostToContainer', 'Bidirectional'],
-  'ports.[].protocol': ['', 'TCP', 'UDP', 'SCTP'],
-  'webhooks.[].failurePolicy': ['', 'Fail', 'Ignore'],
-  'webhooks.[].matchPolicy': ['', 'Exact', 'Equivalent'],
-  'webhooks.[].sideEffects': ['', 'None', 'NoneOnDryRun'],
-  'webhooks.[].reinvocationPolicy': ['', 'Never', 'IfNeeded'],
-  'controlPlane.ingress.pathType': ['Exact', 'Prefix', 'ImplementationSpecific'],
-  'policies.podSecurityStandard': ['', 'privileged', 'baseline', 'restricted'],
-  'logging.encoding': ['console', 'json'],
-  'snapshots.auto.storage.type': ['', 's3', 'oci', 'container', 'azure'],
-}
-
-/** The number of keys in the longest path of `optionsByPathEnd`. */
-const maxPathEndKeys = 4
-
-/** Returns the accepted values of a string, if they are known. The path uses `[]` for list items. */
-function findKnownOptions(genericPath: readonly string[]): readonly string[] | undefined {
-  for (let start = Math.max(0, genericPath.length - maxPathEndKeys); start < genericPath.length; start++) {
-    const pathEnd = genericPath.slice(start).join('.')
-    if (Object.hasOwn(optionsByPathEnd, pathEnd)) return optionsByPathEnd[pathEnd]
-  }
-  return undefined
-}
-
-/** Replaces indices with `[]`, as in catalogs. */
-const withoutIndexes = (path: Path): Path => path.map((key) => (/^\d+$/.test(key) ? '[]' : key))
-
-/** Creates a field for a setting without one, from its help and type. Without help, the path is shown. */
-export function buildGenericField({ path, type, description = '' }: ChartSetting): FieldEntry {
-  const options = type === 'string' ? findKnownOptions(withoutIndexes(path)) : undefined
-  const key = path.at(-1) ?? ''
-  return {
-    path: formatFullPath(path),
-    title: findTranslatedSettingTitle(path) ?? key,
-    help: findHelpText(path) ?? description,
-    ...(options && { options }),
-    ...(type === 'integer' && key === 'replicas' && { format: 'natural' as const }),
-  }
 }
 
 type TypeNames = Readonly<Record<ChartSettingType, () => string>>
@@ -141,10 +85,7 @@ const mapTypeNames: TypeNames = {
   'string|boolean': () => t`map of strings or booleans`,
 }
 
-/**
- * Describes the type of a setting: `integer`, `list of strings`, `map of strings`. `of` is the type of its
- * items.
- */
+/** Describes the type of a setting: `integer`, `list of strings`, `map of strings`. */
 export function describeSettingType({ type, itemType }: Pick<ChartSetting, 'type' | 'itemType'>): string {
   if (itemType && type === 'array') return listTypeNames[itemType]()
   if (itemType && type === 'object') return mapTypeNames[itemType]()
@@ -155,25 +96,14 @@ export function describeSettingType({ type, itemType }: Pick<ChartSetting, 'type
  * Describes which chart versions have a setting: `in versions 0.20 to 0.32`. Versions before the oldest
  * supported one are unknown.
  */
-export function describeSettingVersions({ first, last }: Lifetime): string {
-  // `minors` starts with the newest version. `last` is missing if the setting still exists.
-  const newest = chartMinorsNewestFirst[0] ?? first
-  const lastVersion = last ?? newest
-  if (first === lastVersion) return t`in version ${first} only`
-  const isInAllVersions = first === chartMinorsNewestFirst.at(-1) && lastVersion === newest
+export function describeSettingVersions({ first: firstMinor, last }: Lifetime): string {
+  const newestMinor = chartMinorsNewestFirst[0] ?? firstMinor
+  const oldestMinor = chartMinorsNewestFirst.at(-1)
+  // A setting that still exists has no last version.
+  const lastMinor = last ?? newestMinor
+  if (firstMinor === lastMinor) return t`in version ${firstMinor} only`
+  const isInAllVersions = firstMinor === oldestMinor && lastMinor === newestMinor
   return isInAllVersions
-    ? t`in all versions, ${first} to ${lastVersion}`
-    : t`in versions ${first} to ${lastVersion}`
-}
-
-const fieldsByPath = groupItems(fieldsWithoutLens, ({ path }) => path)
-
-/**
- * Finds the wizard's field for a path. If there are two, it takes the one that is shown for the config.
- * Returns null if no step has it.
- */
-export function findWizardField(path: Path, { config, view }: FormState): FieldEntry | null {
-  // The wizard has no keys with dots.
-  const entries = path.some((key) => key.includes('.')) ? [] : (fieldsByPath.get(path.join('.')) ?? [])
-  return entries.find(({ when }) => when?.(config, view) !== false) ?? entries.at(-1) ?? null
+    ? t`in all versions, ${firstMinor} to ${lastMinor}`
+    : t`in versions ${firstMinor} to ${lastMinor}`
 }

@@ -5,7 +5,7 @@ import { nestHelp } from './object-settings.ts'
 // the dotted path of a setting to its title and help. `[]` stands for a list item, and the key `''` for the
 // section itself. `nestHelp(path, table)` puts a table below a path.
 
-const parameters: HelpTable = {
+const parametersHelp: HelpTable = {
   '': { title: 'Parameters', help: 'What the tasks can use as {{ .Values.variable }}.' },
   '[]': { title: 'Parameter', help: 'One parameter, and how users enter it.' },
   '[].variable': { title: 'Variable', help: 'Name of the parameter; dots create nested values.' },
@@ -29,8 +29,11 @@ const parameters: HelpTable = {
   '[].section': { title: 'Section', help: 'Groups fields under this title.' },
 }
 
-/** What a task can deploy: a full definition, or a named template with values. */
-const buildDeployableHelp = (title: string, help: string): HelpTable => ({
+/**
+ * Builds the help for the application that a task deploys: a full definition, or a named template with
+ * values.
+ */
+const buildTaskApplicationHelp = (title: string, help: string): HelpTable => ({
   '': { title, help },
   template: { title: 'Definition', help: 'The full definition, instead of a reference.' },
   templateRef: { title: 'Reference', help: 'An existing definition, by name.' },
@@ -38,7 +41,7 @@ const buildDeployableHelp = (title: string, help: string): HelpTable => ({
   parameters: { title: 'Values', help: 'Values for the parameters of the referenced definition.' },
 })
 
-const outputs: HelpTable = {
+const taskOutputsHelp: HelpTable = {
   '': { title: 'Outputs', help: 'Values from deployed objects that later tasks can use.' },
   '[]': { title: 'Output', help: 'One value, from a Secret or from another object.' },
   '[].name': { title: 'Name', help: 'Letters and digits; unique within the task.' },
@@ -58,7 +61,7 @@ const outputs: HelpTable = {
   }),
 }
 
-const tasks: HelpTable = {
+const tasksHelp: HelpTable = {
   '': { title: 'Tasks', help: 'What is deployed, and in which order.' },
   '[]': { title: 'Task', help: 'Deploys one application.' },
   '[].name': { title: 'Name', help: 'Unique within the stack.' },
@@ -66,13 +69,13 @@ const tasks: HelpTable = {
   '[].timeout': { title: 'Timeout', help: 'How long the task may take to become healthy, such as 10m.' },
   ...nestHelp(
     '[].argoCDApplication',
-    buildDeployableHelp('Argo CD Application', 'Deploys an Application of Argo CD.'),
+    buildTaskApplicationHelp('Argo CD Application', 'Deploys an Application of Argo CD.'),
   ),
   ...nestHelp('[].app', {
-    ...buildDeployableHelp('Platform app', 'Deploys an app of vCluster Platform.'),
+    ...buildTaskApplicationHelp('Platform app', 'Deploys an app of vCluster Platform.'),
     'templateRef.version': { title: 'Version', help: 'Version of the app; the latest if not set.' },
   }),
-  ...nestHelp('[].outputs', outputs),
+  ...nestHelp('[].outputs', taskOutputsHelp),
 }
 
 /** Applications that vCluster Platform deploys together, in the order of their dependencies. */
@@ -86,8 +89,8 @@ export const stacksHelp: HelpTable = {
   '[].displayName': { title: 'Display name', help: 'Name shown to users.' },
   '[].description': { title: 'Description', help: 'Text shown to users.' },
   '[].template': { title: 'Definition', help: 'Parameters and tasks of the stack, instead of a template.' },
-  ...nestHelp('[].template.parameters', parameters),
-  ...nestHelp('[].template.tasks', tasks),
+  ...nestHelp('[].template.parameters', parametersHelp),
+  ...nestHelp('[].template.tasks', tasksHelp),
   ...nestHelp('[].template.publishedOutputs', {
     '': { title: 'Published outputs', help: 'Outputs of tasks that users of the stack can read.' },
     '[]': { title: 'Published output', help: 'One output under a public name.' },

@@ -5,7 +5,6 @@ import {
   chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import type { Question } from '../actions/question-input.ts'
 import { workloadPaths, getReplicasPath } from '../form/components.ts'
 import { readDistroId, distros, platforms } from '../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../form/field.ts'
@@ -35,178 +34,247 @@ import {
 } from '../steps/start/choices.ts'
 import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
 import { readStartAnswer, readStartAnswers } from '../steps/start/promises.ts'
-import { defineQuestion, defineEntryQuestion, type QuestionDisplay, delegateToQuestion } from './question.ts'
+import {
+  buildDelegatingQuestion,
+  defineEntryQuestion,
+  defineQuestion,
+  type DisplayedQuestion,
+} from './question.ts'
 
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
-// has its own React component (a "block"), unlike the questions that are entries of a step's form.
+// has its own React component, unlike the questions that are entries of a step's form.
 //
-// `paths` are the settings that a question writes, and `dependsOn` those that it reads. `brief` describes the
-// answer for the list of steps. `defineQuestion` adds the defaults.
+// In a declaration, `behaviour` reads and writes the answer, and the other properties say how it is shown.
+// `paths` are the settings that stand for the answer, so it is empty if there are no particular ones.
+// `dependsOnPaths` are other settings that writing an answer reads.
 
-/** Possible answers. `from` is the first chart version that offers one. */
-type AnswerTable = readonly { readonly id: string; readonly title: string; readonly minChartMinor?: string }[]
-
-/** Converts the rows of a table to answers, without those that need a newer chart. */
-const listAvailableAnswers = (table: AnswerTable, { config }: ConfigWithView): readonly AnswerOption[] =>
-  table
-    .filter(({ minChartMinor }) => minChartMinor === undefined || isAtLeast(config.chart, minChartMinor))
-    .map(({ id, title }) => ({ value: id, title: translate(title) }))
-
-function findAnswerTitle(table: AnswerTable, answer: string | null): string {
-  const row = table.find(({ id }) => id === answer)
-  return row ? translate(row.title) : ''
+/** A possible answer, with its title in English. */
+interface AnswerRow {
+  readonly id: string
+  readonly title: string
+  /** The first chart version that offers the answer. */
+  readonly minChartMinor?: string
 }
 
-/** The deployment mode is `docker` or `standalone`, or null on a host cluster. */
-const hasHost: ConfigCondition = (config) => resolveDeploymentMode(config) === null
 const backingStorePath = 'controlPlane.backingStore'
+
+/** The sections that configure the pods of the control plane, its store and CoreDNS. */
 const componentPaths = [workloadPaths.controlPlane, backingStorePath, 'controlPlane.coredns']
 
-const presetOptionDetails = {
-  offline: { paths: [defaultImageRegistryPath] },
+/** The deployment mode is `docker` or `standalone`, or null on a host cluster. */
+const hasHostCluster: ConfigCondition = (config) => resolveDeploymentMode(config) === null
+const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(config, view)
+
+/**
+ * Takes the place of `hostPlatformQuestion`, under the same title, while Standalone or Docker is selected.
+ * The empty answer leads back to a host cluster.
+ */
+const deploymentModeQuestion = defineQuestion({
+  behaviour: {
+    id: 'mode',
+    read: ({ config }) => resolveDeploymentMode(config) ?? '',
+    applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
+    // Switching the mode also answers the question about the starting point, so a click calls it directly.
+    applyCombinedAnswer: switchDeploymentMode,
+  },
+  step: 'start',
+  title: 'Platform',
+  paths: [],
+  when: [lacksHostCluster],
+  answers: () => [
+    { value: '', title: t`Host cluster` },
+    { value: 'docker', title: 'Docker' },
+    { value: 'standalone', title: 'Standalone' },
+  ],
+})
+
+const startingPointQuestion = defineQuestion({
+  behaviour: presetQuestion,
+  step: 'start',
+  title: 'Starting point',
+  summary: { isStartingPointQuestion: true },
+  paths: [],
+  dependsOnPaths: [...componentPaths, 'privateNodes'],
+  answers: listStartingPointAnswers,
+  describeForStepList: (state) => findAnswerTitle(allPresets, readStartAnswer(state)) || t`Your own values`,
+})
+
+const hostPlatformQuestion = defineQuestion({
+  // Choosing a platform also leaves Standalone or Docker, which `switchPlatform` does in one go.
+  behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
+  step: 'start',
+  title: 'Platform',
+  paths: [],
+  dependsOnPaths: componentPaths,
+  when: [hasHostCluster],
+  answers: (state) => listAvailableAnswers(platforms, state),
+  describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
+  describeForStepList: ({ config, view }) =>
+    hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
+})
+
+/** What differs between the on/off options of a starting point, by option ID. */
+const displayByPresetOption = {
+  offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
   rootless: {
     paths: [`${workloadPaths.controlPlane}.security`, `${workloadPaths.etcd}.security`],
     dependsOnPaths: componentPaths,
+    answers: listOnOffAnswers,
   },
   // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
   // open.
   untrusted: { paths: [], answers: () => [] },
 }
 
-/** The questions that a dedicated React component renders. The components refer to them by ID. */
-export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
+const presetOptionQuestions = availablePresetOptions.map(({ id, title }) =>
   defineQuestion({
-    id: 'mode',
+    behaviour: buildOptionQuestion(`option.${id}`),
     step: 'start',
-    title: 'Platform',
-    paths: [],
-    when: [(config, view) => !hasHost(config, view)],
-    answers: () => [
-      { value: '', title: t`Host cluster` },
-      { value: 'docker', title: 'Docker' },
-      { value: 'standalone', title: 'Standalone' },
-    ],
-    read: ({ config }) => resolveDeploymentMode(config) ?? '',
-    applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    applyCombinedAnswer: switchDeploymentMode,
+    title,
+    ...displayByPresetOption[id],
   }),
-  defineQuestion({
-    ...presetQuestion,
-    step: 'start',
-    title: 'Starting point',
-    summary: { isStartingPointQuestion: true },
-    paths: [],
-    dependsOnPaths: [...componentPaths, 'privateNodes'],
-    answers: (input) => {
-      const mode = resolveDeploymentMode(input.config)
-      const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === mode)
-      const { own: ownValuesAnswer } = readStartAnswers(input)
-      return [
-        ...listAvailableAnswers(presets, input),
-        ...(ownValuesAnswer ? [{ value: ownValuesAnswer, title: t`Your own values` }] : []),
-      ]
-    },
-    describeForStepList: (input) => findAnswerTitle(allPresets, readStartAnswer(input)) || t`Your own values`,
-  }),
-  defineQuestion({
-    ...platformQuestion,
-    step: 'start',
-    title: 'Platform',
-    paths: [],
-    dependsOnPaths: componentPaths,
-    when: [hasHost],
-    answers: (input) => listAvailableAnswers(platforms, input),
-    applyCombinedAnswer: switchPlatform,
-    describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
-    describeForStepList: ({ config, view }) =>
-      hasHost(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
-  }),
-  ...availablePresetOptions.map(({ id, title }) =>
-    defineQuestion({
-      ...buildOptionQuestion(`option.${id}`),
-      step: 'start',
-      title,
-      answers: listOnOffAnswers,
-      ...presetOptionDetails[id],
-    }),
-  ),
-  defineQuestion({
+)
+
+const kubernetesDistroQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
     id: 'distro',
-    step: 'distro',
-    title: 'Distribution',
-    paths: distributionQuestion.paths,
-    dependsOnPaths: componentPaths,
-    answers: (input) => listAvailableAnswers(distros, input),
     read: ({ config }) => readDistroId(config.overrides),
-    ...delegateToQuestion(versionQuestion, toDistroVersionAnswer),
-    describeForStepList: describeDistro,
+    targetQuestion: versionQuestion,
+    toTargetAnswer: toDistroVersionAnswer,
   }),
-  defineQuestion({
+  step: 'distro',
+  title: 'Distribution',
+  paths: distributionQuestion.paths,
+  dependsOnPaths: componentPaths,
+  answers: (state) => listAvailableAnswers(distros, state),
+  describeForStepList: describeDistro,
+})
+
+const chartVersionQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
     id: 'chart',
-    step: 'distro',
-    title: 'vCluster version',
-    paths: [],
-    dependsOnPaths: componentPaths,
-    answers: ({ config }) => {
-      const { minChartMinor } = allPresets.find(({ id }) => id === config.start.presetId) ?? {}
-      return chartMinorsNewestFirst
-        .filter((minor) => !minChartMinor || isAtLeast(minor, minChartMinor))
-        .map((value) => ({ value, title: value }))
-    },
     read: ({ config }) => config.chart,
-    ...delegateToQuestion(versionQuestion, toChartVersionAnswer),
-    describe: ({ config }) => formatChartTitle(config.chart),
-    describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+    targetQuestion: versionQuestion,
+    toTargetAnswer: toChartVersionAnswer,
   }),
-  defineQuestion({
-    ...backingStoreQuestion,
-    step: 'backing-store',
-    title: 'Backing store',
-    paths: backingStores.map(({ enabled }) => enabled),
-    dependsOnPaths: [workloadPaths.controlPlane, backingStorePath],
-    answers: (input) => listAvailableAnswers(backingStores, input),
-    describe: describeBackingStore,
-    describeForStepList: describeBackingStore,
-  }),
-  defineQuestion({
+  step: 'distro',
+  title: 'vCluster version',
+  paths: [],
+  dependsOnPaths: componentPaths,
+  answers: listChartVersionAnswers,
+  describe: ({ config }) => formatChartTitle(config.chart),
+  describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+})
+
+const storeQuestion = defineQuestion({
+  behaviour: backingStoreQuestion,
+  step: 'backing-store',
+  title: 'Backing store',
+  paths: backingStores.map(({ enabled: switchPath }) => switchPath),
+  dependsOnPaths: [workloadPaths.controlPlane, backingStorePath],
+  answers: (state) => listAvailableAnswers(backingStores, state),
+  describe: describeBackingStore,
+  describeForStepList: describeBackingStore,
+})
+
+const availabilityQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
     id: 'failures',
-    step: 'high-availability',
-    title: 'Nodes that may fail',
-    summary: { listEditsShownInStepRow: listFigureEdits, formatStepNote: describeReplicaCounts },
-    paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
-    dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
-    when: [hasHost],
-    answers: () => [
-      { value: 'none', title: t`Stops if a node fails` },
-      { value: 'one', title: t`One node may fail` },
-      { value: 'two', title: t`Two nodes may fail` },
-    ],
     read: readFailuresAnswer,
-    ...delegateToQuestion(nodeFailuresQuestion, toFailuresAnswer),
-    describe: describeAvailability,
-    describeForStepList: describeAvailability,
+    targetQuestion: nodeFailuresQuestion,
+    toTargetAnswer: toFailuresAnswer,
   }),
-  defineQuestion({
-    ...hardeningQuestion,
-    step: 'isolation',
-    title: 'Harden shared nodes',
-    paths: [],
-    dependsOnPaths: [
-      'sync.fromHost.nodes',
-      'networking.advanced.proxyKubelets',
-      'policies.resourceQuota',
-      'policies.podSecurityStandard',
-    ],
-    when: [syncsWorkloadsToHost],
-    answers: listOnOffAnswers,
-  }),
+  step: 'high-availability',
+  title: 'Nodes that may fail',
+  summary: { listEditsShownInStepRow: listFigureEdits, formatStepNote: describeReplicaCounts },
+  paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
+  dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
+  when: [hasHostCluster],
+  answers: () => [
+    { value: 'none', title: t`Stops if a node fails` },
+    { value: 'one', title: t`One node may fail` },
+    { value: 'two', title: t`Two nodes may fail` },
+  ],
+  describe: describeAvailability,
+  describeForStepList: describeAvailability,
+})
+
+const sharedNodesQuestion = defineQuestion({
+  behaviour: hardeningQuestion,
+  step: 'isolation',
+  title: 'Harden shared nodes',
+  paths: [],
+  dependsOnPaths: [
+    'sync.fromHost.nodes',
+    'networking.advanced.proxyKubelets',
+    'policies.resourceQuota',
+    'policies.podSecurityStandard',
+  ],
+  when: [syncsWorkloadsToHost],
+  answers: listOnOffAnswers,
+})
+
+/**
+ * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
+ */
+export const blockQuestions: readonly DisplayedQuestion[] = [
+  deploymentModeQuestion,
+  startingPointQuestion,
+  hostPlatformQuestion,
+  ...presetOptionQuestions,
+  kubernetesDistroQuestion,
+  chartVersionQuestion,
+  storeQuestion,
+  availabilityQuestion,
+  sharedNodesQuestion,
 ]
 
-export const loadBalancerSchemeQuestion = defineEntryQuestion(
-  'access',
-  { ...schemeQuestionEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
-  [
-    ({ cluster }, { effective }) =>
-      findAccessMethod(effective)?.id === 'load-balancer' && hasSchemeAnnotations(cluster.platform),
-  ],
-)
+const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effective }) =>
+  findAccessMethod(effective)?.id === 'load-balancer' && hasSchemeAnnotations(cluster.platform)
+
+/**
+ * Asks whether the load balancer is public or internal. It is not in the list above, because it can be
+ * answered only after the access method.
+ */
+export const loadBalancerSchemeQuestion = defineEntryQuestion({
+  step: 'access',
+  entry: { ...schemeQuestionEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
+  outerConditions: [usesKnownCloudLoadBalancer],
+})
+
+/**
+ * Lists the starting points of the current deployment mode, followed by "Your own values" if there are such
+ * values.
+ */
+function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[] {
+  const currentMode = resolveDeploymentMode(state.config)
+  const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === currentMode)
+  const presetAnswers = listAvailableAnswers(presets, state)
+  const { own: ownValuesAnswer } = readStartAnswers(state)
+  if (!ownValuesAnswer) return presetAnswers
+  return [...presetAnswers, { value: ownValuesAnswer, title: t`Your own values` }]
+}
+
+/** Lists the chart versions that support the current starting point. */
+function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOption[] {
+  const minChartMinor = allPresets.find(({ id }) => id === config.start.presetId)?.minChartMinor
+  return chartMinorsNewestFirst
+    .filter((minor) => !minChartMinor || isAtLeast(minor, minChartMinor))
+    .map((minor) => ({ value: minor, title: minor }))
+}
+
+/** Converts rows to translated answers, without those that need a newer chart. */
+function listAvailableAnswers(
+  rows: readonly AnswerRow[],
+  { config }: ConfigWithView,
+): readonly AnswerOption[] {
+  return rows
+    .filter(({ minChartMinor }) => minChartMinor === undefined || isAtLeast(config.chart, minChartMinor))
+    .map(({ id, title }) => ({ value: id, title: translate(title) }))
+}
+
+/** Returns the translated title of an answer, or an empty text if no row has it. */
+function findAnswerTitle(rows: readonly AnswerRow[], answer: string | null): string {
+  const row = rows.find(({ id }) => id === answer)
+  return row ? translate(row.title) : ''
+}

@@ -1,38 +1,44 @@
-import type { Question } from '../actions/question-input.ts'
 import { distributionQuestion } from '../steps/distro/distribution.ts'
 import { allFieldSets } from '../steps/field-index.ts'
 import { blockQuestions, loadBalancerSchemeQuestion } from './blocks.ts'
-import { defineEntryQuestion, type QuestionDisplay } from './question.ts'
+import { defineEntryQuestion, type DisplayedQuestion } from './question.ts'
 
-// The list of all questions that the wizard asks: those with their own React component, and those that are
-// entries of a step's form.
-
-const entryQuestions = allFieldSets.flatMap(({ step, entries, conditions }) =>
-  // An entry with an ID in `choice` is a question; the others are fields. `blockQuestions` already has a
-  // question for the distribution.
-  entries.flatMap((entry) =>
-    'questionId' in entry && entry !== distributionQuestion
-      ? defineEntryQuestion(step, entry, conditions)
-      : [],
-  ),
-)
+// The list of all questions that the wizard asks: the main ones, which have their own React component, and
+// those that are entries of a step's form.
 
 /** All questions, in an order in which they can be answered. */
-export const questions: readonly (Question & QuestionDisplay)[] = [
+export const questions: readonly DisplayedQuestion[] = [
   ...blockQuestions,
-  ...entryQuestions,
+  ...listQuestionsOfStepForms(),
+  // No form has this as an entry. It depends on the access method, which is among the questions above.
   loadBalancerSchemeQuestion,
 ]
 
+const dependencyPaths = questions.flatMap(({ dependsOnPaths = [] }) => dependsOnPaths)
+
 /** Returns the question with an ID. Throws for an unknown ID, which is a mistake in the code. */
-export function getQuestionById(id: string): Question & QuestionDisplay {
+export function getQuestionById(id: string): DisplayedQuestion {
   const matchingQuestion = questions.find((question) => question.id === id)
   if (!matchingQuestion) throw new Error(`No question ${id}`)
   return matchingQuestion
 }
 
-const dependencyPaths = questions.flatMap(({ dependsOnPaths = [] }) => dependsOnPaths)
+/** Checks whether any question depends on the setting at a dotted path, or on a section that contains it. */
+export function affectsQuestions(path: string): boolean {
+  return dependencyPaths.some(
+    (dependencyPath) => path === dependencyPath || path.startsWith(`${dependencyPath}.`),
+  )
+}
 
-/** Checks whether any question depends on the setting at a dotted path. */
-export const affectsQuestions = (path: string): boolean =>
-  dependencyPaths.some((section) => `${path}.`.startsWith(`${section}.`))
+function listQuestionsOfStepForms(): readonly DisplayedQuestion[] {
+  const formQuestions: DisplayedQuestion[] = []
+  for (const { step, entries, conditions } of allFieldSets) {
+    for (const entry of entries) {
+      const isQuestion = 'questionId' in entry
+      // The distribution is already among the main questions.
+      if (!isQuestion || entry === distributionQuestion) continue
+      formQuestions.push(defineEntryQuestion({ step, entry, outerConditions: conditions }))
+    }
+  }
+  return formQuestions
+}

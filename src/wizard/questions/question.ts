@@ -15,89 +15,133 @@ import type { Config } from '../../core/config.ts'
 // halves: `Question` reads the answer from the config and writes a new one, and `QuestionDisplay` says where
 // and how it is shown.
 
-/** Where and how a question is shown. The list of steps, the summary and the search use it. */
-export interface QuestionDisplay extends Pick<
+/**
+ * The part of a question's display that is declared and used as it is. Four of its properties are the same as
+ * in `QuestionEntry`, the type of a question in a step's form.
+ */
+interface QuestionPresentation extends Pick<
   QuestionEntry,
   'paths' | 'dependsOnPaths' | 'describeForStepList' | 'summary'
 > {
-  readonly help?: string
   /** The ID of the wizard step that asks the question. */
   readonly step: string
   /** The title in English. Pass it to `translate`. */
   readonly title: string
-  /** Checks whether the question applies to the current config. */
-  readonly isAsked: (input: FormState) => boolean
+  readonly help?: string
   /** Lists the answers to offer. */
-  readonly answers: (input: FormState) => readonly AnswerOption[]
-  /**
-   * Returns the title of the current answer, followed by the values of `texts`: `Ingress, api.example.com`.
-   */
-  readonly describe: (input: FormState) => string
+  readonly answers: (state: FormState) => readonly AnswerOption[]
   /** The text inputs that belong to the question, such as the address for the answer "Ingress". */
   readonly texts?: readonly MultiSettingTextInput[]
 }
 
-type QuestionDeclaration = Question &
-  Omit<QuestionDisplay, 'isAsked' | 'describe'> & {
-    /** The question is asked only if all of these conditions hold. */
-    readonly when?: readonly (ConfigCondition | undefined)[]
-    readonly describe?: QuestionDisplay['describe']
-  }
+/** Where and how a question is shown. The list of steps, the summary and the search use it. */
+export interface QuestionDisplay extends QuestionPresentation {
+  /** Checks whether the question applies to the current config. */
+  readonly isAsked: (state: FormState) => boolean
+  /**
+   * Describes the current answer. By default, this is its title and the values of the text inputs:
+   * `Ingress, api.example.com`.
+   */
+  readonly describe: (state: FormState) => string
+}
 
-/** Checks a condition. A missing condition counts as met. */
-const isMet = (condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean =>
-  condition?.(config, view) !== false
+/** A question with both of its halves. */
+export type DisplayedQuestion = Question & QuestionDisplay
 
-/**
- * Completes a declaration with `isAsked` and a default `describe`. A question is asked while its `when`
- * conditions hold and it has at least one answer to offer.
- */
-export function defineQuestion({ when = [], ...question }: QuestionDeclaration): Question & QuestionDisplay {
-  const { read, answers, texts = [] } = question
-  return {
-    isAsked: (input) => when.every((condition) => isMet(condition, input)) && answers(input).length > 0,
-    describe: (input) => {
-      const currentAnswer = read(input)
-      const title = answers(input).find(({ value }) => value === currentAnswer)?.title ?? t`Custom`
-      const enteredTexts = texts.filter((text) => isMet(text.when, input)).map((text) => text.read(input))
-      return [title, ...enteredTexts].filter(Boolean).join(', ')
-    },
-    ...question,
-  }
+/** Conditions that must all hold. An undefined one counts as met. */
+type Conditions = readonly (ConfigCondition | undefined)[]
+
+interface QuestionDeclaration extends QuestionPresentation {
+  /** The ID of the question, and the functions that read and write its answer. */
+  readonly behaviour: Question
+  readonly when?: Conditions
+  readonly describe?: QuestionDisplay['describe']
 }
 
 /**
- * Completes a question that is declared as an entry of a step's form. `when` has the conditions of the group
- * and the field set that contain the entry.
+ * Builds a complete question. It is asked while its `when` conditions hold and it has at least one answer to
+ * offer.
  */
-export function defineEntryQuestion(
-  step: string,
-  entry: QuestionEntry,
-  when: QuestionDeclaration['when'] = [],
-): Question & QuestionDisplay {
+export function defineQuestion(declaration: QuestionDeclaration): DisplayedQuestion {
+  const { behaviour, when: conditions = [], describe, ...presentation } = declaration
+  const isAsked = (state: FormState): boolean =>
+    conditions.every((condition) => isMet(condition, state)) && presentation.answers(state).length > 0
+  return {
+    ...presentation,
+    ...behaviour,
+    isAsked,
+    describe: describe ?? ((state) => describeCurrentAnswer(declaration, state)),
+  }
+}
+
+interface EntryQuestionDeclaration {
+  /** The ID of the wizard step whose form has the entry. */
+  readonly step: string
+  readonly entry: QuestionEntry
+  /** Conditions besides the entry's own, such as those of the group and the row that contain it. */
+  readonly outerConditions?: Conditions
+}
+
+/**
+ * Builds a complete question from an entry of a step's form. The entry provides the title, help and paths.
+ */
+export function defineEntryQuestion({
+  step,
+  entry,
+  outerConditions = [],
+}: EntryQuestionDeclaration): DisplayedQuestion {
+  const isAvailable: ConfigCondition = (config, view) => !entry.explainUnavailable?.(config, view)
+  const declaration: QuestionDeclaration = {
+    ...entry,
+    behaviour: buildQuestionFromEntry(entry),
+    step,
+    when: [...outerConditions, entry.when, isAvailable],
+    answers: (state) => listOfferedAnswers(entry, state),
+  }
   // If the question turns on a set-up (a feature that takes several settings), it gets the text inputs of
   // that set-up.
-  const { textInputs } = setUps.find(({ question }) => question?.questionId === entry.questionId) ?? {}
-  return defineQuestion({
-    ...entry,
-    ...buildQuestionFromEntry(entry),
-    ...(textInputs && { texts: textInputs }),
-    step,
-    when: [...when, entry.when, (config, view) => !entry.explainUnavailable?.(config, view)],
-    answers: (input) => listOfferedAnswers(entry, input),
-  })
+  const setUp = setUps.find(({ question }) => question?.questionId === entry.questionId)
+  if (!setUp?.textInputs) return defineQuestion(declaration)
+  return defineQuestion({ ...declaration, texts: setUp.textInputs })
+}
+
+interface DelegatingQuestionDeclaration {
+  readonly id: string
+  readonly read: Question['read']
+  /** The question that writes and saves the answers. */
+  readonly targetQuestion: Question
+  /** Converts an answer of the delegating question to one of `targetQuestion`. */
+  readonly toTargetAnswer: (config: Config, answer: string) => string
 }
 
 /**
- * Returns the `write` and `delegation` properties for a question that lets another question write its
- * answers. `answerFor` converts the answer: for example, the distribution `k3s` becomes the version
- * `k3s@0.32`.
+ * Builds a question that lets another question write its answers. For example, the question about the
+ * distribution passes `k3s` on to the question about the version, as `k3s@0.32`.
  */
-export const delegateToQuestion = (
-  storingQuestion: Question,
-  answerFor: (config: Config, answer: string) => string,
-): Pick<Question, 'applyAnswer' | 'delegation'> => ({
-  delegation: { targetQuestion: storingQuestion, toTargetAnswer: answerFor },
-  applyAnswer: (input, answer, charts) =>
-    storingQuestion.applyAnswer(input, answerFor(input.config, answer), charts),
-})
+export function buildDelegatingQuestion({
+  id,
+  read,
+  targetQuestion,
+  toTargetAnswer,
+}: DelegatingQuestionDeclaration): Question {
+  return {
+    id,
+    read,
+    delegation: { targetQuestion, toTargetAnswer },
+    applyAnswer: (state, answer, charts) =>
+      targetQuestion.applyAnswer(state, toTargetAnswer(state.config, answer), charts),
+  }
+}
+
+function describeCurrentAnswer(declaration: QuestionDeclaration, state: FormState): string {
+  const currentAnswer = declaration.behaviour.read(state)
+  const currentOption = declaration.answers(state).find(({ value }) => value === currentAnswer)
+  const answerTitle = currentOption?.title ?? t`Custom`
+  const shownInputs = (declaration.texts ?? []).filter((input) => isMet(input.when, state))
+  const enteredTexts = shownInputs.map((input) => input.read(state))
+  return [answerTitle, ...enteredTexts].filter(Boolean).join(', ')
+}
+
+function isMet(condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean {
+  return condition === undefined || condition(config, view)
+}

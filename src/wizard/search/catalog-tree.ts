@@ -15,7 +15,7 @@ import { listStepFields, valueEditingSteps } from '../steps/field-index.ts'
  */
 export interface TreeNode {
   readonly path: Path
-  /** Whether it accepts a value itself and is not only a section. */
+  /** False for a mere section, which only groups other settings. */
   readonly isField: boolean
   readonly children: ReadonlyMap<string, TreeNode>
 }
@@ -25,17 +25,33 @@ interface MutableTreeNode extends TreeNode {
   readonly children: Map<string, MutableTreeNode>
 }
 
-/** Adds a setting and its missing parents. Parents inside a free-form map accept values as well. */
+/**
+ * Returns all settings of a chart version as a tree in schema order. The result is cached for each catalog.
+ */
+export const buildCatalogTree = memoizePerObject((catalog: Catalog): TreeNode => {
+  const root: MutableTreeNode = { path: [], isField: false, children: new Map() }
+  for (const { path } of listChartSettings(catalog)) {
+    addSetting(root, path, { canNewParentsHoldValues: false })
+  }
+  // The tree now has every path of the schema. So any node that a form field still adds is inside a free-form
+  // map, where parents accept values too: `limits` in `resources.limits.memory`.
+  for (const path of listFormFieldPaths(catalog)) {
+    addSetting(root, path, { canNewParentsHoldValues: true })
+  }
+  return root
+})
+
+/** Adds a setting to the tree, together with those of its parents that are missing. */
 function addSetting(
   root: MutableTreeNode,
   path: Path,
-  { isInFreeFormMap }: { isInFreeFormMap: boolean },
+  { canNewParentsHoldValues }: { readonly canNewParentsHoldValues: boolean },
 ): void {
   let node = root
-  for (const [index, key] of path.entries()) {
+  for (const key of path) {
     let child = node.children.get(key)
     if (!child) {
-      child = { path: path.slice(0, index + 1), isField: isInFreeFormMap, children: new Map() }
+      child = { path: [...node.path, key], isField: canNewParentsHoldValues, children: new Map() }
       node.children.set(key, child)
     }
     node = child
@@ -43,22 +59,8 @@ function addSetting(
   node.isField = true
 }
 
-/**
- * Lists the paths of the wizard's fields that this chart version has. They include paths inside free-form
- * maps, such as `resources.limits.memory`.
- */
-const listFormFieldPaths = (catalog: Catalog): readonly Path[] =>
-  valueEditingSteps
-    .flatMap(listStepFields)
-    .map(({ path }) => path.split('.'))
-    .filter((path) => findChartSetting(catalog, path))
-
-/**
- * Returns all settings of a chart version as a tree in schema order. The result is cached for each catalog.
- */
-export const buildCatalogTree = memoizePerObject((catalog: Catalog): TreeNode => {
-  const root: MutableTreeNode = { path: [], isField: false, children: new Map() }
-  for (const { path } of listChartSettings(catalog)) addSetting(root, path, { isInFreeFormMap: false })
-  for (const path of listFormFieldPaths(catalog)) addSetting(root, path, { isInFreeFormMap: true })
-  return root
-})
+/** Lists the paths of the wizard's form fields that this chart version has. */
+function listFormFieldPaths(catalog: Catalog): readonly Path[] {
+  const fieldPaths = valueEditingSteps.flatMap(listStepFields).map(({ path }) => path.split('.'))
+  return fieldPaths.filter((path) => findChartSetting(catalog, path) !== null)
+}

@@ -1,58 +1,121 @@
-import { needPhrases, ruleIdsByNeed } from './need-phrases.ts'
-import { isFiller, toSingular, splitWords, normaliseQueryWords } from './query.ts'
+import { type SearchGoal, searchGoals } from './need-phrases.ts'
+import { isFillerWord, normaliseQueryWords, splitWords, toSingular } from './query.ts'
 
-// Matches a search query against needs. A need is something that users want, in their own words ("expose
-// app"), together with the setting that provides it (`sync.toHost.ingresses`). `need-phrases.ts` lists them.
+// Finds the goals that a search query describes. A goal is something that users want, in their own words
+// ("expose app"), together with the setting that provides it (`sync.toHost.ingresses`).
 
-/** A need that a query describes. */
-interface MatchedNeed {
-  /** The path of the setting, followed by its paths in other chart versions. */
-  readonly paths: readonly string[]
-  /** Whether the need's phrases match every word of the query, apart from filler words. */
-  readonly isWhole: boolean
+interface GoalMatch {
+  readonly goal: SearchGoal
+  /** Whether the goal's phrases match every word of the query, apart from filler words. */
+  readonly coversWholeQuery: boolean
+  readonly matchedWordCount: number
 }
 
-/**
- * The parsed phrases. In `needPhrases`, commas separate phrases, spaces separate words, and `|` separates the
- * alternatives for a word.
- */
-const needs = Object.entries(needPhrases).map(([paths, phrases]) => ({
-  paths: paths.split(' '),
-  phrases: phrases
-    .split(/,\s*/)
-    .map((phrase) => phrase.split(/\s+/).map((word) => word.split('|').map(toSingular))),
-}))
+/** A lowercase word of the query. A name in camel case gives several. */
+interface QueryWord {
+  readonly text: string
+  /** Whether it says nothing about the setting, like "how" or "the". */
+  readonly isFiller: boolean
+}
 
-/**
- * A word of the query, or up to three neighbouring words joined into one, with their positions in the query.
- */
+/** A word of the query, or several neighbouring words written as one. */
 interface Term {
   readonly text: string
-  readonly positions: readonly number[]
+  readonly words: readonly QueryWord[]
 }
 
 /**
- * Lists all terms of a query. `PersistentVolumeClaim`, `persistent volume claim` and `persistentvolumeclaim`
- * all give the same term.
+ * A phrase as the alternatives for each of its words: `expose|publish app` is
+ * `[['expose', 'publish'], ['app']]`.
  */
-const buildTerms = (parts: readonly string[]): readonly Term[] =>
-  parts.flatMap((_, start) =>
-    [1, 2, 3]
-      .filter((length) => start + length <= parts.length)
-      .map((length) => ({
-        text: parts.slice(start, start + length).join(''),
-        positions: Array.from({ length }, (__, index) => start + index),
-      })),
-  )
+type ParsedPhrase = readonly (readonly string[])[]
+
+/** More goals than this would push all other results off the screen. */
+const maxGoals = 3
+const maxWordsPerTerm = 3
 
 /** In shorter words, a typo often yields a different word. */
 const minTypoWordLength = 7
 
-/** Checks whether a term equals a word. A long word may have one letter added, missing or replaced. */
-function isSameWord({ text, positions }: Term, word: string): boolean {
-  if (toSingular(text) === word) return true
-  const mayHaveTypo = positions.length === 1 && word.length >= minTypoWordLength && text[0] === word[0]
-  return mayHaveTypo && [text, toSingular(text)].some((form) => isOneEditApart(form, word))
+const parsedGoals = searchGoals.map((goal) => ({ goal, phrases: goal.phrases.map(parsePhrase) }))
+
+/** Returns the goals that have a phrase in the query. Those that match more of its words come first. */
+export function findGoalsInQuery(query: string): readonly GoalMatch[] {
+  const queryWords = parseQueryWords(query)
+  const terms = listTerms(queryWords)
+  const matches = parsedGoals.map(({ goal, phrases }): GoalMatch => {
+    const matchedWords = phrases.flatMap((phrase) => findWordsOfPhrase(phrase, terms))
+    return {
+      goal,
+      coversWholeQuery: queryWords.every((word) => word.isFiller || matchedWords.includes(word)),
+      matchedWordCount: new Set(matchedWords.map(({ text }) => text)).size,
+    }
+  })
+  return matches
+    .filter(({ matchedWordCount }) => matchedWordCount > 0)
+    .toSorted((a, b) => b.matchedWordCount - a.matchedWordCount)
+    .slice(0, maxGoals)
+}
+
+/** Returns the ID of a lint rule if its explanation answers the query better than any setting. */
+export function findAnsweringRuleId(query: string): string | undefined {
+  const [bestMatch] = findGoalsInQuery(query)
+  return bestMatch?.goal.ruleId
+}
+
+function parsePhrase(phrase: string): ParsedPhrase {
+  return phrase.split(/\s+/).map((alternatives) => alternatives.split('|').map(toSingular))
+}
+
+function parseQueryWords(query: string): readonly QueryWord[] {
+  const typedWords = normaliseQueryWords(query)
+  return typedWords.flatMap((typedWord) => {
+    const isFiller = isFillerWord(typedWord, { queryWordCount: typedWords.length })
+    return splitWords(typedWord).map((text) => ({ text, isFiller }))
+  })
+}
+
+/**
+ * Lists all terms of a query. `PersistentVolumeClaim`, `persistent volume claim` and `persistentvolumeclaim`
+ * all have the term `persistentvolumeclaim`.
+ */
+function listTerms(queryWords: readonly QueryWord[]): readonly Term[] {
+  const terms: Term[] = []
+  for (const start of queryWords.keys()) {
+    const maxEnd = Math.min(start + maxWordsPerTerm, queryWords.length)
+    for (let end = start + 1; end <= maxEnd; end++) {
+      const words = queryWords.slice(start, end)
+      terms.push({ text: words.map(({ text }) => text).join(''), words })
+    }
+  }
+  return terms
+}
+
+/**
+ * Returns the words of the query that a phrase matches. Returns none unless the query has every word of the
+ * phrase.
+ */
+function findWordsOfPhrase(phrase: ParsedPhrase, terms: readonly Term[]): readonly QueryWord[] {
+  const matchedWords: QueryWord[] = []
+  for (const alternatives of phrase) {
+    const matchingTerms = terms.filter((term) => alternatives.some((word) => isSameWord(term, word)))
+    if (matchingTerms.length === 0) return []
+    matchedWords.push(...matchingTerms.flatMap(({ words }) => words))
+  }
+  return matchedWords
+}
+
+/**
+ * Checks whether a term equals a word of a phrase. A long word may have one letter added, missing or
+ * replaced.
+ */
+function isSameWord({ text, words }: Term, phraseWord: string): boolean {
+  const singularText = toSingular(text)
+  if (singularText === phraseWord) return true
+  const mayHaveTypo =
+    words.length === 1 && phraseWord.length >= minTypoWordLength && text[0] === phraseWord[0]
+  if (!mayHaveTypo) return false
+  return isOneEditApart(text, phraseWord) || isOneEditApart(singularText, phraseWord)
 }
 
 function isOneEditApart(text: string, word: string): boolean {
@@ -65,50 +128,4 @@ function isOneEditApart(text: string, word: string): boolean {
   const isLetterAdded = textRest === word.slice(prefixLength)
   const isLetterMissing = text.slice(prefixLength) === wordRest
   return isLetterReplaced || isLetterAdded || isLetterMissing
-}
-
-/**
- * Returns the positions of the query's words that a phrase matches. Returns none unless the query has every
- * word of the phrase.
- */
-function findPhrasePositions(
-  phrase: readonly (readonly string[])[],
-  terms: readonly Term[],
-): readonly number[] {
-  const termsByWord = phrase.map((words) =>
-    terms.filter((term) => words.some((word) => isSameWord(term, word))),
-  )
-  return termsByWord.every((matchingTerms) => matchingTerms.length > 0)
-    ? termsByWord.flat().flatMap(({ positions }) => positions)
-    : []
-}
-
-/** More needs than this would push all other results off the screen. */
-const maxNeeds = 3
-
-/** Returns the needs that have a phrase in the query. Those that match more of its words come first. */
-export function matchNeeds(query: string): readonly MatchedNeed[] {
-  const words = normaliseQueryWords(query)
-  const parts = words.flatMap((word) =>
-    splitWords(word).map((text) => ({ text, isSignificant: !isFiller(word, words) })),
-  )
-  const terms = buildTerms(parts.map(({ text }) => text))
-  return needs
-    .map(({ paths, phrases }) => {
-      const matchedPositions = new Set(phrases.flatMap((phrase) => findPhrasePositions(phrase, terms)))
-      const isWhole = parts.every(
-        ({ isSignificant }, position) => !isSignificant || matchedPositions.has(position),
-      )
-      const matchedWords = new Set([...matchedPositions].map((position) => parts[position]?.text))
-      return { paths, isWhole, size: matchedWords.size }
-    })
-    .filter(({ size }) => size > 0)
-    .toSorted((a, b) => b.size - a.size)
-    .slice(0, maxNeeds)
-}
-
-/** Returns the ID of a lint rule if its explanation answers the query better than any setting. */
-export function findAnsweringRuleId(query: string): string | undefined {
-  const [bestNeed] = matchNeeds(query)
-  return ruleIdsByNeed[bestNeed?.paths[0] ?? '']
 }

@@ -1,7 +1,8 @@
 import { beforeAll, expect, test } from 'vitest'
 import { loadSettingLifetimes, loadCatalog } from '../../core/index.ts'
-import { needPhrases } from './need-phrases.ts'
-import { buildSearchIndex, type SearchIndex, searchSettings } from './search.ts'
+import { searchGoals } from './need-phrases.ts'
+import { searchSettings } from './search.ts'
+import { type SearchIndex, buildSearchIndex } from './search-index.ts'
 
 async function indexFor(minor: string): Promise<SearchIndex> {
   const catalog = await loadCatalog(minor)
@@ -14,7 +15,7 @@ beforeAll(async () => void (index = await indexFor('0.38')))
 const texts = (query: string): string[] => searchSettings([index], query).map(({ pathText }) => pathText)
 
 test('every need names settings that exist', () => {
-  const paths = Object.keys(needPhrases).flatMap((key) => key.split(' '))
+  const paths = searchGoals.flatMap((goal) => goal.paths)
   expect(paths.filter((path) => !index.docs.has(path) && !path.startsWith('set-up/'))).toEqual([])
 })
 

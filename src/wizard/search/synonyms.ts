@@ -1,6 +1,9 @@
+// Further words under which the search finds a setting, besides its path, title and help.
+
 /**
- * Search terms from Kubernetes, the documentation, issues and similar tools that appear neither in a
- * setting's path nor in its title, by the path of the setting.
+ * Search terms from Kubernetes, the documentation, issues and similar tools, by the path of the setting. A
+ * term may repeat words of the path, because a query that equals a synonym ranks higher. A key with a slash
+ * stands for one flag in a list of arguments: `extraArgs/--max-requests-inflight`.
  */
 export const synonyms: Readonly<Record<string, string>> = {
   controlPlane: 'tenant cluster virtual cluster',
@@ -93,11 +96,13 @@ export const synonyms: Readonly<Record<string, string>> = {
   'rbac.role.extraRules': 'openshift permissions forbidden rights endpoints restricted',
   sleep: 'pause hibernate idle save costs scale to zero sleep mode pausieren',
   snapshots: 'backup restore velero s3 snapshot etcd backup volume snapshot',
+  'sync.fromHost': 'sync from control plane cluster',
   'sync.fromHost.customResources': 'crd custom resource definition operator',
   'sync.fromHost.ingressClasses': 'nginx traefik ingress controller',
   'sync.fromHost.nodes': 'real nodes gpu labels daemonset fake nodes sync nodes node sync nvidia',
   'sync.fromHost.runtimeClasses': 'gvisor kata nvidia',
   'sync.fromHost.storageClasses': 'pvc disk csi',
+  'sync.toHost': 'to control plane cluster',
   'sync.toHost.customResources': 'crd custom resource definition operator',
   'sync.toHost.ingresses': 'expose domain outside sync ingress',
   'sync.toHost.namespaces': 'namespace multi namespace',
@@ -107,19 +112,21 @@ export const synonyms: Readonly<Record<string, string>> = {
   'sync.toHost.priorityClasses': 'preemption',
   'sync.toHost.serviceAccounts': 'irsa workload identity iam',
   telemetry: 'tracking usage data phone home privacy analytics',
-  'sync.toHost': 'to control plane cluster',
-  'sync.fromHost': 'sync from control plane cluster',
 }
 
 /**
  * Our terms, in English and German, each with the term that vCluster's documentation has used for it since
  * May 2026.
  */
-const upstreamTerms = [
-  [/virtual cluster|virtuelle\w* cluster/i, 'tenant cluster'],
-  [/\bhost\b/i, 'control plane cluster'],
-] as const
+const documentationTerms = [
+  { ourTermPattern: /virtual cluster|virtuelle\w* cluster/i, documentationTerm: 'tenant cluster' },
+  { ourTermPattern: /\bhost\b/i, documentationTerm: 'control plane cluster' },
+]
 
 /** Returns the documentation's terms for those of our terms that occur in a text, separated by spaces. */
-export const listUpstreamTerms = (text: string): string =>
-  upstreamTerms.flatMap(([ourTerm, upstreamTerm]) => (ourTerm.test(text) ? [upstreamTerm] : [])).join(' ')
+export function listUpstreamTerms(text: string): string {
+  return documentationTerms
+    .filter(({ ourTermPattern }) => ourTermPattern.test(text))
+    .map(({ documentationTerm }) => documentationTerm)
+    .join(' ')
+}

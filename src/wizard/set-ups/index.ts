@@ -16,6 +16,18 @@ import { dnsZonesSetUp } from '../steps/workloads/dns-zones.ts'
 import { cloudIdentitySetUp } from '../steps/workloads/features.ts'
 import type { SetUp } from './set-up.ts'
 
+/** Owns no settings. It only adds a step after the installation that tests the network policies. */
+const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyTestSteps }
+
+/**
+ * Owns no settings. Some switches need further software on the host cluster: the host path mapper, or the
+ * agent of vCluster Platform. This set-up checks for both, and has the steps that install the mapper.
+ */
+const hostSoftwareSetUp: SetUp = {
+  listHostChecks: listCompanionChecks,
+  listPostInstallSteps: listHostPathMapperSteps,
+}
+
 /**
  * All set-ups. A set-up is a feature that takes several settings, such as a proxy or an audit log.
  *
@@ -37,10 +49,8 @@ export const setUps: readonly SetUp[] = [
   oidcSetUp,
   ...scheduledSnapshotSetUps,
   cloudIdentitySetUp,
-  // These two only check and install software on the host cluster that single switches rely on. They own no
-  // settings.
-  { listPostInstallSteps: listNetworkPolicyTestSteps },
-  { listHostChecks: listCompanionChecks, listPostInstallSteps: listHostPathMapperSteps },
+  networkPolicyTestSetUp,
+  hostSoftwareSetUp,
   tokenSecretsSetUp,
   kubeletMetricsSetUp,
   internetAccessSetUp,

@@ -10,154 +10,182 @@ import {
   type PathChange,
   toSetOrUnsetEdit,
 } from '../../core/index.ts'
-import { getDottedValue, withDottedValue } from '../form/conditions.ts'
 import { setUps } from './index.ts'
+import { findOwningSetUp, getListItemRank } from './item-order.ts'
 import { splitSettingIntoItems, joinItems, replaceItems } from './items.ts'
 import type { KeyedItem, SetUp } from './set-up.ts'
 
 // A three-way merge of Helm values that keeps the user's edits. It is used to restore saved settings and to
-// adapt generated ones. `mergeChanges` is the entry point.
-// In all functions, `base` is the common ancestor, `next` the version whose changes are applied, and `values`
-// or `current` the version that receives them.
+// adapt generated ones.
 //
 // A set-up is a feature that takes several settings, such as a proxy. Set-ups and the user share some lists,
 // such as flags and manifests, which are therefore merged item by item.
 
+/** The three versions of whatever is merged: all values, a list, or one item. */
+interface Versions<Value> {
+  /** The version that receives the changes. It may contain edits of the user. */
+  readonly current: Value
+  /** The common ancestor of the other two. */
+  readonly base: Value
+  /** The version whose differences from `base` are applied. */
+  readonly incoming: Value
+}
+
 /**
- * Resolves a conflict: true lets `change` overwrite the current value. `key` identifies the item if the
- * conflict is in a shared list.
+ * Decides a conflict: true lets the incoming change overwrite the current value. `itemKey` identifies the
+ * item if the conflict is in a shared list.
  */
-type ConflictResolver = (change: PathChange, key?: string) => boolean
+type ConflictResolver = (incomingChange: PathChange, itemKey?: string) => boolean
+
+interface MergeRequest extends Versions<JsonObject> {
+  /** By default, the current value wins every conflict. */
+  readonly mayOverwrite?: ConflictResolver
+}
+
+type Merge = Required<MergeRequest>
+
+/** The merge of one shared list. */
+interface ListMerge {
+  readonly valuesMerge: Merge
+  /** How the whole list changes from the base to the incoming values. */
+  readonly listChange: PathChange
+  readonly dottedPath: string
+  readonly baseItems: readonly KeyedItem[]
+  readonly incomingItems: readonly KeyedItem[]
+}
+
+/**
+ * Applies the changes from `base` to `incoming` to the `current` values, and returns the result.
+ *
+ * Example: with base `{a: 1, b: 1}`, incoming `{a: 2, b: 2}` and current `{a: 1, b: 5}`, the result is
+ * `{a: 2, b: 5}`.
+ */
+export function mergeChanges({
+  current,
+  base,
+  incoming,
+  mayOverwrite = () => false,
+}: MergeRequest): JsonObject {
+  let mergedValues = current
+  for (const change of diffValues(base, incoming)) {
+    mergedValues = mergeSetting(change, { current: mergedValues, base, incoming, mayOverwrite })
+  }
+  return mergedValues
+}
+
+/** Checks whether set-ups own some items of the list at `path`, while the user may add others. */
+export function isSharedList(path: Path): boolean {
+  return setUps.some(({ ownsItemByListPath }) => ownsItemByListPath?.[path.join('.')])
+}
+
+/** Returns the current values with one incoming change, or without it if it loses a conflict. */
+function mergeSetting(change: PathChange, merge: Merge): JsonObject {
+  const { path, before: baseValue, after: incomingValue } = change
+  const { current } = merge
+  const hasConflict = !isSameJson(getAtPath(current, path), baseValue)
+  if (hasConflict && isSharedList(path)) return withValue(current, path, mergeSharedList(change, merge))
+  const shouldWrite = hasConflict ? merge.mayOverwrite(change) : canSetPath(current, path)
+  return shouldWrite ? withValue(current, path, incomingValue) : current
+}
+
+/** The value undefined removes the setting. */
+function withValue(values: JsonObject, path: Path, value: Json | undefined): JsonObject {
+  return applyEditToValues(values, toSetOrUnsetEdit({ path, after: value }))
+}
 
 /** Checks whether a path can be set without replacing one of the user's values by a map. */
-const canSetPath = (values: JsonObject, path: Path): boolean =>
-  path.every((_, depth) => {
+function canSetPath(values: JsonObject, path: Path): boolean {
+  return path.every((_, depth) => {
     const parentValue = getAtPath(values, path.slice(0, depth))
     return parentValue === undefined || isObject(parentValue)
   })
-
-/**
- * Checks whether the list at `path` is shared: set-ups own some of its items, and the user may add others.
- */
-export const isSharedList = (path: Path): boolean =>
-  setUps.some(({ ownsItemByListPath }) => ownsItemByListPath?.[path.join('.')])
-
-/** Returns the index in `setUps` of the set-up that owns an item, or -1 if the item is the user's. */
-const findOwnerIndex = (path: string, item: KeyedItem, values: JsonObject): number =>
-  setUps.findIndex(({ ownsItemByListPath }) => ownsItemByListPath?.[path]?.(item, values))
-
-/**
- * Moves newly written host manifests into the order of `setUps`. For example, a new backup job goes before
- * existing alerts.
- */
-export function withItemsInOrder(oldValues: JsonObject, values: JsonObject): JsonObject {
-  const path = 'experimental.deploy.host.manifestsTemplate'
-  if (getDottedValue(oldValues, path) === getDottedValue(values, path)) return values
-  const oldManifests = new Set(
-    splitSettingIntoItems(path, getDottedValue(oldValues, path)).flatMap(({ elements }) => elements),
-  )
-  const items = splitSettingIntoItems(path, getDottedValue(values, path))
-  let orderedItems = items
-  for (const [index, item] of items.entries()) {
-    if (item.elements.some((text) => oldManifests.has(text))) continue
-    const ownerIndex = findOwnerIndex(path, item, values)
-    if (ownerIndex < 0) continue
-    const newIndex = orderedItems
-      .slice(0, index)
-      .findIndex((other) => findOwnerIndex(path, other, values) > ownerIndex)
-    if (newIndex >= 0) orderedItems = orderedItems.toSpliced(index, 1).toSpliced(newIndex, 0, item)
-  }
-  return orderedItems === items ? values : withDottedValue(values, path, joinItems(path, orderedItems))
 }
 
-/**
- * Merges one manifest: returns `next` with the changes that `current` has made to `base`. Returns undefined
- * if there are no such changes, or if the set-up's `mergeManifestChange` cannot reproduce all of them.
- * @param isGenerated the wizard has just written `current`, so changes that `mergeManifestChange` cannot
- *   reproduce come from a newer release of the wizard, not from the user, and do not prevent the merge
- */
-function mergeManifest(
-  { mergeManifestChange }: SetUp,
-  isGenerated: boolean,
-  current?: Json,
-  base?: Json,
-  next?: Json,
-): string | undefined {
-  if (
-    !mergeManifestChange ||
-    typeof current !== 'string' ||
-    typeof base !== 'string' ||
-    typeof next !== 'string'
-  )
-    return undefined
-  if (current === base) return undefined
-  const canCarryOver = isGenerated || mergeManifestChange(base, base, current) === current
-  return canCarryOver ? mergeManifestChange(next, base, current) : undefined
-}
+/** Merges a shared list item by item, and returns the new value of its setting. */
+function mergeSharedList(listChange: PathChange, valuesMerge: Merge): Json | undefined {
+  const dottedPath = listChange.path.join('.')
+  const currentList = getAtPath(valuesMerge.current, listChange.path)
+  const currentItems = splitSettingIntoItems(dottedPath, currentList)
+  const baseItems = splitSettingIntoItems(dottedPath, listChange.before)
+  const incomingItems = splitSettingIntoItems(dottedPath, listChange.after)
+  const listMerge = { valuesMerge, listChange, dottedPath, baseItems, incomingItems }
 
-/**
- * Applies `change` to a shared list in `values`, item by item, and returns the new list. New items go before
- * those of later set-ups.
- */
-function mergeItems(
-  values: JsonObject,
-  next: JsonObject,
-  change: PathChange,
-  mayOverwrite: ConflictResolver,
-) {
-  const path = change.path.join('.')
-  const currentItems = splitSettingIntoItems(path, getAtPath(values, change.path))
-  const baseItems = splitSettingIntoItems(path, change.before)
-  const nextItems = splitSettingIntoItems(path, change.after)
-
-  const mergeKey = (items: readonly KeyedItem[], key: string): readonly KeyedItem[] => {
-    const hasKey = (item: KeyedItem): boolean => item.key === key
-    const newItems = nextItems.filter(hasKey)
-    const currentValue = joinItems(path, items.filter(hasKey))
-    const baseValue = joinItems(path, baseItems.filter(hasKey))
-    const nextValue = joinItems(path, newItems)
-    if (isSameJson(baseValue, nextValue)) return items
-
-    // If both sides have changed a manifest, its set-up may be able to combine the changes.
-    const [newItem] = newItems
-    const owner = newItem && setUps[findOwnerIndex(path, newItem, next)]
-    const isOverwritable = mayOverwrite({ ...change, before: baseValue, after: nextValue }, key)
-    const mergedManifest = owner && mergeManifest(owner, isOverwritable, currentValue, baseValue, nextValue)
-    if (mergedManifest) return replaceItems(items, key, splitSettingIntoItems(path, mergedManifest))
-
-    // Otherwise, the current item wins a conflict.
-    if (!isSameJson(currentValue, baseValue) && !isOverwritable) return items
-
-    // A new item goes before those that follow it in `next`, and before those of later set-ups.
-    const followingKeys = nextItems.slice(newItem ? nextItems.indexOf(newItem) : 0).map((item) => item.key)
-    const isLater = (item: KeyedItem): boolean =>
-      followingKeys.includes(item.key) ||
-      (newItem !== undefined && findOwnerIndex(path, item, values) > findOwnerIndex(path, newItem, next))
-    return replaceItems(items, key, newItems, isLater)
-  }
-
-  const keys = new Set([...nextItems, ...baseItems].map(({ key }) => key))
+  const itemKeys = new Set([...incomingItems, ...baseItems].map(({ key }) => key))
   let mergedItems = currentItems
-  for (const key of keys) mergedItems = mergeKey(mergedItems, key)
-  return mergedItems === currentItems ? getAtPath(values, change.path) : joinItems(path, mergedItems)
+  for (const itemKey of itemKeys) {
+    mergedItems = mergeItem(mergedItems, itemKey, listMerge)
+  }
+  return mergedItems === currentItems ? currentList : joinItems(dottedPath, mergedItems)
 }
 
 /**
- * Takes the changes from `base` to `next`, and applies them to `values`. Where `values` differ from `base`,
- * they win, unless `mayOverwrite` returns true. Shared lists are merged item by item.
+ * Returns `currentItems` with the incoming change to the item that has `itemKey`, or the same list if nothing
+ * changes.
  */
-export const mergeChanges = (
-  values: JsonObject,
-  base: JsonObject,
-  next: JsonObject,
-  mayOverwrite: ConflictResolver = () => false,
-): JsonObject =>
-  diffValues(base, next).reduce((mergedValues, change) => {
-    const { path, before: baseValue } = change
-    const write = (after: Json | undefined): JsonObject =>
-      applyEditToValues(mergedValues, toSetOrUnsetEdit({ path, after }))
-    const isUnchanged = isSameJson(getAtPath(mergedValues, path), baseValue)
-    if (isUnchanged) return canSetPath(mergedValues, path) ? write(change.after) : mergedValues
-    if (isSharedList(path)) return write(mergeItems(mergedValues, next, change, mayOverwrite))
-    return mayOverwrite(change) ? write(change.after) : mergedValues
-  }, values)
+function mergeItem(
+  currentItems: readonly KeyedItem[],
+  itemKey: string,
+  listMerge: ListMerge,
+): readonly KeyedItem[] {
+  const { valuesMerge, listChange, dottedPath, baseItems, incomingItems } = listMerge
+  const hasKey = (item: KeyedItem): boolean => item.key === itemKey
+  // A key can occur several times, as with a repeated flag. All such items are compared as one value.
+  const current = joinItems(dottedPath, currentItems.filter(hasKey))
+  const base = joinItems(dottedPath, baseItems.filter(hasKey))
+  const incoming = joinItems(dottedPath, incomingItems.filter(hasKey))
+  if (isSameJson(base, incoming)) return currentItems
+
+  const canOverwrite = valuesMerge.mayOverwrite({ ...listChange, before: base, after: incoming }, itemKey)
+  const incomingItem = incomingItems.find(hasKey)
+  const owner = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
+  const combinedManifest =
+    owner && combineManifestChanges(owner, { current, base, incoming }, { canOverwrite })
+  if (combinedManifest) {
+    return replaceItems(currentItems, itemKey, splitSettingIntoItems(dottedPath, combinedManifest))
+  }
+
+  const hasConflict = !isSameJson(current, base)
+  if (hasConflict && !canOverwrite) return currentItems
+  if (!incomingItem) return currentItems.filter((item) => !hasKey(item))
+  return insertIncomingItem(currentItems, incomingItem, listMerge)
+}
+
+/**
+ * Replaces the current items that have the key of `incomingItem`. If there are none, it goes before the items
+ * that follow it in the incoming list, and before those of later set-ups.
+ */
+function insertIncomingItem(
+  currentItems: readonly KeyedItem[],
+  incomingItem: KeyedItem,
+  { valuesMerge, dottedPath, incomingItems }: ListMerge,
+): readonly KeyedItem[] {
+  const followingKeys = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
+  const belongsToLaterSetUp = (item: KeyedItem): boolean =>
+    getListItemRank(dottedPath, item, valuesMerge.current) >
+    getListItemRank(dottedPath, incomingItem, valuesMerge.incoming)
+  const mustFollow = (item: KeyedItem): boolean =>
+    followingKeys.includes(item.key) || belongsToLaterSetUp(item)
+  const itemsWithKey = incomingItems.filter(({ key }) => key === incomingItem.key)
+  return replaceItems(currentItems, incomingItem.key, itemsWithKey, mustFollow)
+}
+
+/**
+ * If both sides have changed a manifest, lets its set-up carry the current changes, such as a new backup
+ * schedule, over to the incoming manifest. Returns undefined if the item is not such a manifest, or if
+ * changes would be lost.
+ *
+ * With `canOverwrite`, changes may be lost: the wizard has then just written the current manifest, so they
+ * come from a newer release of the wizard and not from the user.
+ */
+function combineManifestChanges(
+  { mergeManifestChange }: SetUp,
+  { current, base, incoming }: Versions<Json | undefined>,
+  { canOverwrite }: { readonly canOverwrite: boolean },
+): string | undefined {
+  const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
+  if (!mergeManifestChange || !areManifests || current === base) return undefined
+  const applyCurrentChanges = (manifest: string): string => mergeManifestChange(manifest, base, current)
+  // The set-up understands all changes if applying them to the base gives exactly the current manifest.
+  const canCombine = canOverwrite || applyCurrentChanges(base) === current
+  return canCombine ? applyCurrentChanges(incoming) : undefined
+}

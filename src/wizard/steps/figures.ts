@@ -5,48 +5,71 @@ import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import type { FormState } from '../form/step.ts'
 import type { Edit } from '../../core/config.ts'
 
-// The figures that the summary shows under High availability and Persistence: replica counts, volume size and
-// storage class. They are also returned as edits, so that the summary knows which settings it need not list
-// again.
+// The settings that the summary shows in its rows for High availability and Persistence: replica counts,
+// volume size and storage class.
 
-function listReplicaCounts({ config, view }: FormState) {
-  const components = findViewComponents(config.chart, view)
-  const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
-  return (['controlPlane', 'etcd', 'coredns'] as const).flatMap((component) => {
-    const count = components[component]?.replicas
-    return count === undefined ? [] : { title: titles[component], path: getReplicasPath(component), count }
-  })
+interface ReplicaCount {
+  readonly title: string
+  /** The dotted path of the setting. */
+  readonly path: string
+  readonly count: number
 }
-
-/** Returns a text such as `Control plane × 3, etcd × 3, CoreDNS × 2`. */
-export const describeReplicaCounts = (input: FormState): string =>
-  listReplicaCounts(input)
-    .map(({ title, count }) => `${title} × ${count}`)
-    .join(', ')
 
 /**
- * Returns edits for the size and class of the store's volumes, if the summary shows them exactly as they are
- * written: `20Gi`, but not `20480Mi`.
+ * Matches `1Gi` to `999Gi`. The summary may show other sizes differently from how they are written, such as
+ * `20480Mi`.
  */
-function listVolumeEdits({ config, view }: FormState): readonly Edit[] {
-  const components = findViewComponents(config.chart, view)
-  const { size, storageClass } = describeDataVolumes(components)
-  const claimPath = `${components.etcd ? workloadPaths.etcd : workloadPaths.controlPlane}.persistence.volumeClaim`
-  const isSizeShownAsWritten = /^[1-9]\d{0,2}Gi$/.test(size)
-  const figures = isSizeShownAsWritten ? { size, storageClass } : { storageClass }
-  const plainWord = /^[\w.-]+$/
-  return Object.entries(figures)
-    .filter(
-      ([key, text]) => plainWord.test(text) && getDottedValue(view.effective, `${claimPath}.${key}`) === text,
-    )
-    .map(([key, text]) => buildSetOrUnsetEdit(`${claimPath}.${key}`, text))
+const plainSizePattern = /^[1-9]\d{0,2}Gi$/
+
+/** Matches a name such as `gp3`, but neither an empty text nor one with spaces or special characters. */
+const plainNamePattern = /^[\w.-]+$/
+
+/** Returns a text such as `Control plane × 3, etcd × 3, CoreDNS × 2`. */
+export function describeReplicaCounts(state: FormState): string {
+  return listReplicaCounts(state)
+    .map(({ title, count }) => `${title} × ${count}`)
+    .join(', ')
 }
 
-/** Returns all these figures as edits. Standalone and Docker have none. */
-export const listFigureEdits = (input: FormState): readonly Edit[] =>
-  resolveDeploymentMode(input.config)
-    ? []
-    : [
-        ...listReplicaCounts(input).map(({ path, count }) => buildSetOrUnsetEdit(path, count)),
-        ...listVolumeEdits(input),
-      ]
+/**
+ * Lists the settings whose values those rows show, so that the summary does not list them again. Each has the
+ * form of the edit that would set it. Standalone and Docker have none.
+ */
+export function listFigureEdits(state: FormState): readonly Edit[] {
+  const hasHostCluster = resolveDeploymentMode(state.config) === null
+  if (!hasHostCluster) return []
+  const replicaSettings = listReplicaCounts(state).map(({ path, count }) => buildSetOrUnsetEdit(path, count))
+  return [...replicaSettings, ...listVolumeSettings(state)]
+}
+
+/** Lists the replicas of each component that has pods of its own. */
+function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[] {
+  const workloads = findViewComponents(config.chart, view)
+  const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
+  const replicaCounts: ReplicaCount[] = []
+  for (const component of ['controlPlane', 'etcd', 'coredns'] as const) {
+    const count = workloads[component]?.replicas
+    if (count !== undefined)
+      replicaCounts.push({ title: titles[component], path: getReplicasPath(component), count })
+  }
+  return replicaCounts
+}
+
+/**
+ * Lists the size and the storage class of the backing store's volumes, each only if the summary shows it
+ * exactly as it is written.
+ */
+function listVolumeSettings({ config, view }: FormState): readonly Edit[] {
+  const workloads = findViewComponents(config.chart, view)
+  const dataVolumes = describeDataVolumes(workloads)
+  const storeWorkloadPath = workloads.etcd ? workloadPaths.etcd : workloadPaths.controlPlane
+  const claimPath = `${storeWorkloadPath}.persistence.volumeClaim`
+  const settings = [
+    { path: `${claimPath}.size`, shownValue: dataVolumes.size, pattern: plainSizePattern },
+    { path: `${claimPath}.storageClass`, shownValue: dataVolumes.storageClass, pattern: plainNamePattern },
+  ]
+  return settings
+    .filter(({ shownValue, pattern }) => pattern.test(shownValue))
+    .filter(({ path, shownValue }) => getDottedValue(view.effective, path) === shownValue)
+    .map(({ path, shownValue }) => buildSetOrUnsetEdit(path, shownValue))
+}

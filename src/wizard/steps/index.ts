@@ -1,5 +1,5 @@
-/** The ID and title of a wizard step. Its content is in `pages.ts`, which loads later. */
-interface StepName {
+/** What the navigation needs to know about a wizard step. Its content is in `pages.ts`, which loads later. */
+interface StepOutline {
   /** Also used in the URL fragment: `backing-store`. */
   readonly id: string
   readonly title: string
@@ -10,7 +10,7 @@ interface StepName {
 }
 
 /** The steps of the wizard in display order. */
-export const steps: readonly StepName[] = [
+export const steps: readonly StepOutline[] = [
   { id: 'start', title: 'Start' },
   { id: 'distro', title: 'Distro' },
   { id: 'backing-store', title: 'Backing store' },

@@ -1,4 +1,5 @@
 import {
+  asList,
   dumpYamlFragment,
   getAtPath,
   isObject,
@@ -12,85 +13,132 @@ import type { KeyedItem } from '../../set-ups/set-up.ts'
 
 // Lets one text field name the OIDC group that administers the virtual cluster. The name is stored in a
 // ClusterRoleBinding, among the manifests that vCluster applies inside the virtual cluster.
-//
-// An `Item` is one manifest: its `key` is `Kind/name`, and `entries` holds its text.
+
+/** The setting that holds those manifests as one text. */
+export const initManifestsPath = 'experimental.deploy.vcluster.manifests'
 
 const bindingName = 'oidc-administrators'
 const apiGroup = 'rbac.authorization.k8s.io'
 
-const newBinding: JsonObject = {
+/** Identifies the binding that the wizard adds. The key of a manifest is its kind and name. */
+export const administratorBindingKey = `ClusterRoleBinding/${bindingName}`
+
+const bindingWithoutSubjects: JsonObject = {
   apiVersion: `${apiGroup}/v1`,
   kind: 'ClusterRoleBinding',
   metadata: { name: bindingName },
   roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
 }
 
-export const initManifestsPath = 'experimental.deploy.vcluster.manifests'
+/** A group that is bound to cluster-admin, and where that is written. */
+interface AdminGroup {
+  /** The full name, with its prefix. */
+  readonly name: string
+  readonly manifest: KeyedItem
+  /** The parsed manifest. */
+  readonly binding: JsonObject
+  /** The position of the group among the subjects of the binding. */
+  readonly subjectIndex: number
+}
 
-export const administratorBindingKey = `ClusterRoleBinding/${bindingName}`
-
-/** Checks whether a manifest is the binding that this field adds. */
+/** Checks by its name whether a manifest is the binding that the wizard adds. */
 export const isAdministratorBinding = ({ key }: KeyedItem): boolean => key === administratorBindingKey
 
 /**
- * Parses a manifest, and returns it if it is a ClusterRoleBinding to cluster-admin. Otherwise, returns null.
+ * Lets a field read and write the group that the manifests bind to cluster-admin. The field shows it without
+ * `groupsPrefix`, which the API server adds to the groups of a user. Other manifests stay as they are.
  */
-function parseAdminBinding({ elements: [document] }: KeyedItem): JsonObject | null {
-  const parsedYaml =
-    typeof document === 'string' && document.includes('cluster-admin') ? parseYaml(document) : null
-  const object = parsedYaml?.ok && isObject(parsedYaml.value) ? parsedYaml.value : {}
-  return object['kind'] === 'ClusterRoleBinding' && getAtPath(object, ['roleRef', 'name']) === 'cluster-admin'
-    ? object
-    : null
+export function buildAdministratorsLens(groupsPrefix: string): Lens {
+  return {
+    // The form has one such field for each prefix, and their names must differ.
+    partName: `${groupsPrefix}administrators`,
+    type: 'string',
+    read: (manifestsText) => {
+      const manifests = splitSettingIntoItems(initManifestsPath, manifestsText)
+      return findAdminGroup(manifests, groupsPrefix)?.name.slice(groupsPrefix.length)
+    },
+    write: (manifestsText, typedName) => {
+      const manifests = splitSettingIntoItems(initManifestsPath, manifestsText)
+      const oldGroup = findAdminGroup(manifests, groupsPrefix)
+      const newSubject =
+        typeof typedName === 'string' ? { apiGroup, kind: 'Group', name: groupsPrefix + typedName } : null
+      const newManifests = oldGroup
+        ? replaceGroup(manifests, oldGroup, newSubject)
+        : addBinding(manifests, newSubject)
+      return joinItems(initManifestsPath, newManifests)
+    },
+  }
 }
 
 /**
- * Finds the first group that has `prefix` and is bound to cluster-admin, other than the groups of Kubernetes
- * itself.
+ * Finds the first group that has the prefix and is bound to cluster-admin, other than the groups of
+ * Kubernetes itself.
  */
-function findAdminGroup(documents: readonly KeyedItem[], prefix: string) {
-  return documents
-    .flatMap((document, documentIndex) => {
-      const binding = parseAdminBinding(document)
-      const subjects: readonly Json[] = Array.isArray(binding?.['subjects']) ? binding['subjects'] : []
-      return subjects.flatMap((subject, subjectIndex) => {
-        const name = isObject(subject) && subject['kind'] === 'Group' ? subject['name'] : null
-        const isMatch = typeof name === 'string' && name.startsWith(prefix) && !name.startsWith('system:')
-        return binding && isMatch ? [{ documentIndex, binding, subjects, subjectIndex, name }] : []
-      })
-    })
-    .at(0)
+function findAdminGroup(manifests: readonly KeyedItem[], groupsPrefix: string): AdminGroup | undefined {
+  for (const manifest of manifests) {
+    const binding = parseClusterAdminBinding(manifest)
+    if (!binding) continue
+    for (const [subjectIndex, subject] of asList(binding['subjects']).entries()) {
+      const name = readGroupName(subject)
+      const isMatch = name !== null && name.startsWith(groupsPrefix) && !name.startsWith('system:')
+      if (isMatch) return { name, manifest, binding, subjectIndex }
+    }
+  }
+  return undefined
 }
 
 /**
- * Reads and writes the group that the manifests bind to cluster-admin, without the prefix that the API server
- * adds. Other manifests stay as they are.
+ * Parses a manifest if it is a ClusterRoleBinding to cluster-admin, whatever its name. Otherwise, returns
+ * null.
  */
-export const buildAdministratorsLens = (prefix: string): Lens => ({
-  partName: `${prefix}administrators`,
-  type: 'string',
-  read: (text) =>
-    findAdminGroup(splitSettingIntoItems(initManifestsPath, text), prefix)?.name.slice(prefix.length),
-  write: (text, group) => {
-    const groupSubjects = typeof group === 'string' ? [{ apiGroup, kind: 'Group', name: prefix + group }] : []
-    const allDocuments = splitSettingIntoItems(initManifestsPath, text)
-    const currentGroup = findAdminGroup(allDocuments, prefix)
-    // A binding that has our name but a group with another prefix is replaced.
-    const documents = currentGroup
-      ? allDocuments
-      : allDocuments.filter((document) => !isAdministratorBinding(document))
-    // Without a current group, a new binding is appended.
-    const {
-      documentIndex = documents.length,
-      binding = newBinding,
-      subjects = [],
-      subjectIndex = 0,
-    } = currentGroup ?? {}
-    const newSubjects = subjects.toSpliced(subjectIndex, 1, ...groupSubjects)
-    // A binding without subjects is removed.
-    const entries =
-      newSubjects.length > 0 ? [`${dumpYamlFragment({ ...binding, subjects: newSubjects })}\n`] : []
-    // Only `entries` is joined, so the key does not matter.
-    return joinItems(initManifestsPath, documents.toSpliced(documentIndex, 1, { key: '', elements: entries }))
-  },
-})
+function parseClusterAdminBinding(manifest: KeyedItem): JsonObject | null {
+  // The only element of a manifest is its text. Searching it first saves parsing most manifests.
+  const [text] = manifest.elements
+  if (typeof text !== 'string' || !text.includes('cluster-admin')) return null
+  const parsedYaml = parseYaml(text)
+  if (!parsedYaml.ok || !isObject(parsedYaml.value)) return null
+  const object = parsedYaml.value
+  const bindsClusterAdmin =
+    object['kind'] === 'ClusterRoleBinding' && getAtPath(object, ['roleRef', 'name']) === 'cluster-admin'
+  return bindsClusterAdmin ? object : null
+}
+
+function readGroupName(subject: Json): string | null {
+  if (!isObject(subject) || subject['kind'] !== 'Group') return null
+  return typeof subject['name'] === 'string' ? subject['name'] : null
+}
+
+/**
+ * Replaces a group in its binding, or removes it if `newSubject` is null. A binding that has no subjects left
+ * is removed too.
+ */
+function replaceGroup(
+  manifests: readonly KeyedItem[],
+  { manifest, binding, subjectIndex }: AdminGroup,
+  newSubject: JsonObject | null,
+): readonly KeyedItem[] {
+  const oldSubjects = asList(binding['subjects'])
+  const subjects = newSubject
+    ? oldSubjects.with(subjectIndex, newSubject)
+    : oldSubjects.toSpliced(subjectIndex, 1)
+  if (subjects.length === 0) return manifests.filter((other) => other !== manifest)
+  const newManifest = toManifest(manifest.key, { ...binding, subjects })
+  return manifests.with(manifests.indexOf(manifest), newManifest)
+}
+
+/**
+ * Appends the wizard's binding for a subject, if there is one. An existing binding of that name is always
+ * removed; its group has another prefix.
+ */
+function addBinding(manifests: readonly KeyedItem[], subject: JsonObject | null): readonly KeyedItem[] {
+  const otherManifests = manifests.filter((manifest) => !isAdministratorBinding(manifest))
+  if (!subject) return otherManifests
+  return [
+    ...otherManifests,
+    toManifest(administratorBindingKey, { ...bindingWithoutSubjects, subjects: [subject] }),
+  ]
+}
+
+function toManifest(key: string, object: JsonObject): KeyedItem {
+  return { key, elements: [`${dumpYamlFragment(object)}\n`] }
+}

@@ -4,43 +4,26 @@ import {
   readApiServerFlag,
   resolveDeploymentMode,
   type JsonObject,
+  type DerivedView,
 } from '../../../core/index.ts'
+import type { Config } from '../../../core/config.ts'
 import { t } from '../../../i18n/index.ts'
-import {
-  whenSettingIsTrue,
-  isK8sDistroSelected,
-  getDottedValue,
-  withDottedValue,
-} from '../../form/conditions.ts'
+import { isK8sDistroSelected, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, FormState, FieldGroup } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withoutOwnedValues } from '../../set-ups/items.ts'
-import type { SetUp } from '../../set-ups/set-up.ts'
-import {
-  buildApiFileOwnership,
-  apiServerArgsPath,
-  hasFlagWithPrefix,
-  withApiFile,
-  withApiServerFlag,
-} from './flags.ts'
+import type { OwnedValues, SetUp } from '../../set-ups/set-up.ts'
+import { apiServerArgsPath, hasFlagWithPrefix, withApiServerFlag } from './flags.ts'
+import { buildApiFileOwnership, withApiFile } from './mounted-files.ts'
 
 // The "Audit log" question of the Access step. Its answers write the audit flags of the API server and mount
 // a policy file: either our metadata-only policy, or the user's own.
 
 const policyFile = apiFiles.auditPolicy
+const policyFileName = policyFile.key
+const logPathFlag = '--audit-log-path'
 
-/**
- * The policy is stored in a pod annotation, so it needs no object on the host cluster, and changing it
- * restarts the API server.
- */
-const policyAnnotationPath = `controlPlane.statefulSet.pods.annotations.${policyFile.name}`
-const annotationVolumeSource = {
-  downwardAPI: {
-    items: [{ path: policyFile.key, fieldRef: { fieldPath: `metadata.annotations['${policyFile.name}']` } }],
-  },
-}
-
-/** Logs no request or response bodies, so the contents of Secrets stay out of the log. */
+/** Our policy logs no request or response bodies, so the contents of Secrets stay out of the log. */
 const metadataPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -50,68 +33,40 @@ rules:
   - level: Metadata
 `
 
-function readAuditAnswer(values: JsonObject): 'off' | 'metadata' | 'own' {
-  if (readApiServerFlag(values, policyFile.flag) === '') return 'off'
-  return getDottedValue(values, policyAnnotationPath) === metadataPolicy ? 'metadata' : 'own'
+/**
+ * Our policy is stored in a pod annotation, so it needs no object on the host cluster, and changing it
+ * restarts the API server.
+ */
+const policyAnnotationPath = `controlPlane.statefulSet.pods.annotations.${policyFile.name}`
+const annotationVolumeSource = {
+  downwardAPI: {
+    items: [{ path: policyFileName, fieldRef: { fieldPath: `metadata.annotations['${policyFile.name}']` } }],
+  },
 }
 
 /**
- * The container's own stdout. vCluster rewrites the API server's stdout, which breaks the JSON of audit
- * events. Tested with 0.36.1.
+ * This log path is the API server's stdout. vCluster rewrites that, which breaks the JSON of audit events.
+ * Tested with 0.36.1.
  */
-const containerOutput = '/proc/1/fd/1'
+const apiServerStdoutPath = '-'
 
-/** As the log path, this makes the API server write to its own stdout. */
-const apiServerOutput = '-'
+/** This log path is the container's own stdout, which vCluster leaves alone. */
+const containerStdoutPath = '/proc/1/fd/1'
 const unreachableSizeMegabytes = '1000000000'
 
-/**
- * Returns `containerOutput` only if the container runs as root. Whether other users may open it depends on
- * the container runtime, and the API server does not start if it cannot.
- */
-function chooseLogPath({ config, view }: FormState): string {
-  const userId = getDottedValue(
-    view.effective,
-    'controlPlane.statefulSet.security.containerSecurityContext.runAsUser',
-  )
-  const runsOnHostCluster = resolveDeploymentMode(config) === null
-  return userId === 0 && runsOnHostCluster ? containerOutput : apiServerOutput
+/** The policy alone: its annotation, and the flag, volume and mount of its file. */
+const policyValues: OwnedValues = {
+  ownedPaths: [policyAnnotationPath],
+  ownsItemByListPath: buildApiFileOwnership(policyFile),
 }
 
-/**
- * Sets the log path. `containerOutput` is a pipe and cannot be rotated, so it gets a size limit that is never
- * reached. For other paths, the empty text removes the limit.
- */
-const withLogPath = (values: JsonObject, path: string): JsonObject =>
-  withApiServerFlag(
-    withApiServerFlag(values, '--audit-log-path', path),
-    '--audit-log-maxsize',
-    path === containerOutput ? unreachableSizeMegabytes : '',
-  )
-
-function withAnswer(input: FormState, answer: string): JsonObject {
-  const values = input.config.overrides
-  if (answer === 'off') return withoutOwnedValues(values, auditLogSetUp)
-  const valuesWithoutPolicy = withoutOwnedValues(values, {
-    ownedPaths: [policyAnnotationPath],
-    ownsItemByListPath: buildApiFileOwnership(policyFile),
-  })
-  const hasBackend = ['--audit-log-path', '--audit-webhook-config-file'].some((name) =>
-    hasFlagWithPrefix(valuesWithoutPolicy, name),
-  )
-  const valuesWithBackend = hasBackend
-    ? valuesWithoutPolicy
-    : withLogPath(valuesWithoutPolicy, chooseLogPath(input))
-  return answer === 'own'
-    ? withApiFile(valuesWithBackend, policyFile)
-    : withDottedValue(
-        withApiFile(valuesWithBackend, policyFile, annotationVolumeSource),
-        policyAnnotationPath,
-        metadataPolicy,
-      )
+/** The policy, and all other `--audit-*` flags. */
+const allAuditValues: OwnedValues = {
+  ownedPaths: [policyAnnotationPath],
+  ownsItemByListPath: buildApiFileOwnership(policyFile, { flagPrefix: '--audit-' }),
 }
 
-const question: QuestionEntry = {
+const auditQuestion: QuestionEntry = {
   questionId: 'audit-log',
   paths: [`${apiServerArgsPath}.${policyFile.flag}`, policyAnnotationPath],
   title: 'Audit log',
@@ -122,59 +77,116 @@ const question: QuestionEntry = {
     { value: 'own', title: t`Custom policy` },
   ],
   read: ({ view }) => readAuditAnswer(view.effective),
-  applyAnswer: (input, answer) => diffOverridesToEdits(input, withAnswer(input, answer)),
-}
-
-export const auditLogSetUp: SetUp = {
-  question,
-  ownedPaths: [policyAnnotationPath],
-  ownsItemByListPath: buildApiFileOwnership(policyFile, '--audit-'),
-  // When the control plane starts or stops running as root, update the log path, unless the user has set
-  // their own.
-  updateAfterChange: (before, after) => {
-    const { overrides } = after.config
-    if (!readApiServerFlag(overrides, policyFile.flag).includes(policyFile.name)) return overrides
-    const [oldLogPath, newLogPath] = [chooseLogPath(before), chooseLogPath(after)]
-    return oldLogPath !== newLogPath && readApiServerFlag(overrides, '--audit-log-path') === oldLogPath
-      ? withLogPath(overrides, newLogPath)
-      : overrides
-  },
-  listHostChecks: createApiFileCheck(policyFile),
+  applyAnswer: (state, answer) => diffOverridesToEdits(state, buildOverridesForAnswer(state, answer)),
 }
 
 /**
- * vCluster's proxy authenticates each request, and passes it on as itself, impersonating the user. It sends
- * exec, attach, logs and port-forward to the host cluster instead. Source: loft-sh/vcluster
- * pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
+ * Declares which settings belong to the audit log, so that the wizard can update and remove them together.
  */
+export const auditLogSetUp: SetUp = {
+  question: auditQuestion,
+  ...allAuditValues,
+  updateAfterChange: updateLogPath,
+  listHostChecks: createApiFileCheck(policyFile),
+}
+
+/** The part of the form that shows the question. */
 export const auditGroup: FieldGroup = {
   title: 'Audit log',
   isTitleHidden: true,
   when: isK8sDistroSelected,
-  rows: [
-    {
-      title: 'Audit log',
-      entries: [question],
-      note: (config, view) => {
-        const { effective } = view
-        if (readAuditAnswer(effective) === 'off') return null
-        const needsUserPolicyFile =
-          getDottedValue(effective, policyAnnotationPath) === undefined &&
-          readApiServerFlag(effective, policyFile.flag).includes(policyFile.name)
-        const logPath = readApiServerFlag(effective, '--audit-log-path')
-        const isRewritten = [apiServerOutput, '/dev/stdout'].includes(logPath)
-        return [
-          ...(needsUserPolicyFile ? [t`Save your policy as ${policyFile.key} for Install.`] : []),
-          isRewritten || logPath === containerOutput
-            ? t`Events are in the control plane’s log, with the user as impersonatedUser.`
-            : t`Events name the user as impersonatedUser.`,
-          ...(isRewritten ? [t`vCluster rewrites them, so many are not valid JSON.`] : []),
-          t`Rejected tokens and the real user behind --as are missing.`,
-          ...(whenSettingIsTrue('privateNodes.enabled')(config, view)
-            ? []
-            : [t`kubectl exec, logs and port-forward bypass it.`]),
-        ].join(' ')
-      },
-    },
-  ],
+  rows: [{ title: 'Audit log', entries: [auditQuestion], note: describeAuditLimits }],
+}
+
+function readAuditAnswer(values: JsonObject): 'off' | 'metadata' | 'own' {
+  if (readApiServerFlag(values, policyFile.flag) === '') return 'off'
+  return getDottedValue(values, policyAnnotationPath) === metadataPolicy ? 'metadata' : 'own'
+}
+
+function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
+  const { overrides } = state.config
+  if (answer === 'off') return withoutOwnedValues(overrides, allAuditValues)
+
+  let values = withoutOwnedValues(overrides, policyValues)
+  const hasDestination =
+    hasFlagWithPrefix(values, logPathFlag) || hasFlagWithPrefix(values, '--audit-webhook-config-file')
+  if (!hasDestination) values = withLogPath(values, chooseLogPath(state))
+  if (answer === 'own') return withApiFile(values, policyFile)
+
+  values = withApiFile(values, policyFile, annotationVolumeSource)
+  return withDottedValue(values, policyAnnotationPath, metadataPolicy)
+}
+
+/**
+ * Chooses the container's stdout only if the container runs as root. Whether other users may open it depends
+ * on the container runtime, and the API server does not start if it cannot.
+ */
+function chooseLogPath({ config, view }: FormState): string {
+  const userId = getDottedValue(
+    view.effective,
+    'controlPlane.statefulSet.security.containerSecurityContext.runAsUser',
+  )
+  const runsAsRoot = userId === 0
+  const runsOnHostCluster = resolveDeploymentMode(config) === null
+  return runsAsRoot && runsOnHostCluster ? containerStdoutPath : apiServerStdoutPath
+}
+
+/**
+ * Sets the log path. The container's stdout is a pipe and cannot be rotated, so it gets a size limit that is
+ * never reached. For other paths, the empty text removes the limit.
+ */
+function withLogPath(values: JsonObject, logPath: string): JsonObject {
+  const maxSize = logPath === containerStdoutPath ? unreachableSizeMegabytes : ''
+  const valuesWithPath = withApiServerFlag(values, logPathFlag, logPath)
+  return withApiServerFlag(valuesWithPath, '--audit-log-maxsize', maxSize)
+}
+
+/** Checks whether the API server reads its policy from the volume that the wizard mounts. */
+function usesWizardPolicyVolume(values: JsonObject): boolean {
+  const policyFilePath = readApiServerFlag(values, policyFile.flag)
+  return policyFilePath.includes(policyFile.name)
+}
+
+/**
+ * Returns the overrides with another log path when the control plane starts or stops running as root, unless
+ * the user has set their own path.
+ */
+function updateLogPath(oldState: FormState, newState: FormState): JsonObject {
+  const { overrides } = newState.config
+  if (!usesWizardPolicyVolume(overrides)) return overrides
+  const oldLogPath = chooseLogPath(oldState)
+  const newLogPath = chooseLogPath(newState)
+  if (oldLogPath === newLogPath) return overrides
+  const hasUserLogPath = readApiServerFlag(overrides, logPathFlag) !== oldLogPath
+  return hasUserLogPath ? overrides : withLogPath(overrides, newLogPath)
+}
+
+/**
+ * Says where the audit events are and what they lack. Returns null while the audit log is off.
+ *
+ * The gaps come from vCluster's proxy. It authenticates each request, and passes it on as itself,
+ * impersonating the user. It sends exec, attach, logs and port-forward to the host cluster instead. Source:
+ * loft-sh/vcluster pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
+ */
+function describeAuditLimits(_: Config, { effective }: DerivedView): string | null {
+  if (readAuditAnswer(effective) === 'off') return null
+  const sentences: string[] = []
+  const hasPolicyAnnotation = getDottedValue(effective, policyAnnotationPath) !== undefined
+  const needsUserPolicyFile = !hasPolicyAnnotation && usesWizardPolicyVolume(effective)
+  if (needsUserPolicyFile) sentences.push(t`Save your policy as ${policyFileName} for Install.`)
+  sentences.push(describeLogDestination(readApiServerFlag(effective, logPathFlag)))
+  sentences.push(t`Rejected tokens and the real user behind --as are missing.`)
+  const hasPrivateNodes = getDottedValue(effective, 'privateNodes.enabled') === true
+  if (!hasPrivateNodes) sentences.push(t`kubectl exec, logs and port-forward bypass it.`)
+  return sentences.join(' ')
+}
+
+function describeLogDestination(logPath: string): string {
+  const isRewritten = logPath === apiServerStdoutPath || logPath === '/dev/stdout'
+  const isInPodLog = isRewritten || logPath === containerStdoutPath
+  if (!isInPodLog) return t`Events name the user as impersonatedUser.`
+  const destination = t`Events are in the control plane’s log, with the user as impersonatedUser.`
+  return isRewritten
+    ? `${destination} ${t`vCluster rewrites them, so many are not valid JSON.`}`
+    : destination
 }

@@ -1,130 +1,113 @@
 import { isObject, type Json, type JsonObject, asList } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { findAccessMethod, readAddressText, listExtraSans } from './methods.ts'
+import { findAccessMethod } from './methods.ts'
+import { firstTlsHostLens, firstTlsSecretLens } from './ingress-tls.ts'
 import { extractAddress } from './address.ts'
 import { beforeVersion, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
-import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FormRow, Lens } from '../../form/step.ts'
+import type { ConfigCondition, FormRow } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
+import { listExtraSans, readAddressText } from './address-settings.ts'
 
-// The collapsible sections ("folds") of the Access step, for settings that few people need: Ingress, Service,
+// The collapsible sections of the Access step, for settings that few people need: Ingress, Service,
 // certificate names, kubeconfig and RBAC.
-//
-// `defineField` takes the path, the title, the help, an example, and the condition under which the field is
-// shown.
 
 const servicePath = 'controlPlane.service'
 const ingressPath = 'controlPlane.ingress'
 const tlsPath = `${ingressPath}.spec.tls`
-const tokenAccountPath = 'exportKubeConfig.serviceAccount'
-const hostAccountPath = 'controlPlane.advanced.serviceAccount'
+const kubeconfigAccountPath = 'exportKubeConfig.serviceAccount'
+const controlPlaneAccountPath = 'controlPlane.advanced.serviceAccount'
 
-/** Holds if the Service has this type. */
+/** Builds the condition that the Service of the API server has this type. */
 export const hasServiceType =
   (type: string): ConfigCondition =>
   (_, { effective }) =>
     getDottedValue(effective, `${servicePath}.spec.type`) === type
 
-const isNodePort = hasServiceType('NodePort')
+const isNodePortService = hasServiceType('NodePort')
+const isLoadBalancerService = hasServiceType('LoadBalancer')
 
 /**
- * Holds if the node port needs its own field. For a NodePort Service, a port in the address of the API
- * already sets it.
+ * A load balancer always has a field for the node port. A NodePort Service has it only while the address of
+ * the API has no port, because such a port already sets it.
  */
-const asksNodePort: ConfigCondition = (config, view) =>
-  isNodePort(config, view)
-    ? extractAddress(readAddressText(view.effective))?.port == null
-    : hasServiceType('LoadBalancer')(config, view)
+const needsNodePortField: ConfigCondition = (config, view) => {
+  if (!isNodePortService(config, view)) return isLoadBalancerService(config, view)
+  const apiAddress = extractAddress(readAddressText(view.effective))
+  return apiAddress === null || apiAddress.port === null
+}
 
-const serviceFold: FormRow = {
+const serviceSection: FormRow = {
   title: 'Service annotations and ports',
   entries: [
-    defineField(
-      `${servicePath}.annotations`,
-      'Service annotations',
-      'For the load balancer or ExternalDNS.',
-      yamlExamples.annotations,
-    ),
-    defineField(`${servicePath}.labels`, 'Service labels', '', yamlExamples.labels),
+    {
+      path: `${servicePath}.annotations`,
+      title: 'Service annotations',
+      help: 'For the load balancer or ExternalDNS.',
+      example: yamlExamples.annotations,
+    },
+    { path: `${servicePath}.labels`, title: 'Service labels', help: '', example: yamlExamples.labels },
     {
       path: `${servicePath}.httpsNodePort`,
       title: 'API node port',
       help: 'Usually 30000 to 32767. With 0, Kubernetes assigns one.',
       format: 'natural',
-      when: asksNodePort,
+      when: needsNodePortField,
     },
     {
       path: `${servicePath}.kubeletNodePort`,
       title: 'Kubelet proxy node port',
       help: 'Usually 30000 to 32767. With 0, Kubernetes assigns one.',
       format: 'natural',
-      when: isNodePort,
+      when: isNodePortService,
     },
-    defineField(
-      `${servicePath}.spec.ports`,
-      'Service ports',
-      'Replaces all ports. Keep https, from 443 to 8443.',
-      '- name: https\n  port: 443\n  targetPort: 8443',
-    ),
+    {
+      path: `${servicePath}.spec.ports`,
+      title: 'Service ports',
+      help: 'Replaces all ports. Keep https, from 443 to 8443.',
+      example: '- name: https\n  port: 443\n  targetPort: 8443',
+    },
   ],
 }
 
-/**
- * Lets a field edit the Secret or the first host of the first TLS entry. An entry without properties is
- * removed.
- */
-const buildFirstTlsLens = (name: 'secretName' | 'hosts'): Lens => ({
-  partName: name,
-  type: 'string',
-  read: (entries) => {
-    const [first] = asList(entries)
-    const value = isObject(first) ? first[name] : undefined
-    return name === 'hosts' ? asList(value)[0] : value
-  },
-  write: (entries, part) => {
-    const [first, ...otherEntries] = asList(entries)
-    const { [name]: oldValue, ...otherProperties }: JsonObject = isObject(first) ? first : {}
-    // `part` is the new text of the field, or undefined if it is empty. It replaces only the first host.
-    const hosts = [...(part === undefined ? [] : [part]), ...asList(oldValue).slice(1)]
-    const value = name === 'hosts' && hosts.length > 0 ? hosts : part
-    const entry = value === undefined ? otherProperties : { ...otherProperties, [name]: value }
-    const newEntries = Object.keys(entry).length > 0 ? [entry, ...otherEntries] : otherEntries
-    return newEntries.length > 0 ? newEntries : undefined
-  },
-})
-
-/** Holds if there are more TLS entries or hosts than the two simple fields can show. */
-const hasMoreTls: ConfigCondition = (_, { effective }) => {
-  const [first, second] = asList(getDottedValue(effective, tlsPath))
-  return second !== undefined || (isObject(first) && asList(first['hosts']).length > 1)
+/** Holds if there are more TLS entries or hosts than the fields "TLS Secret" and "TLS host" can show. */
+const hasSeveralTlsEntriesOrHosts: ConfigCondition = (_, { effective }) => {
+  const [firstEntry, secondEntry] = asList(getDottedValue(effective, tlsPath))
+  const hasSeveralHosts = isObject(firstEntry) && asList(firstEntry['hosts']).length > 1
+  return secondEntry !== undefined || hasSeveralHosts
 }
 
-const ingressFold: FormRow = {
+const ingressSection: FormRow = {
   title: 'Ingress annotations and TLS',
   when: whenSettingIsTrue(`${ingressPath}.enabled`),
   entries: [
-    defineField(
-      `${ingressPath}.annotations`,
-      'Ingress annotations',
-      'The defaults are for ingress-nginx.',
-      yamlExamples.annotations,
-    ),
-    defineField(`${ingressPath}.labels`, 'Ingress labels', '', yamlExamples.labels),
+    {
+      path: `${ingressPath}.annotations`,
+      title: 'Ingress annotations',
+      help: 'The defaults are for ingress-nginx.',
+      example: yamlExamples.annotations,
+    },
+    { path: `${ingressPath}.labels`, title: 'Ingress labels', help: '', example: yamlExamples.labels },
     {
       path: tlsPath,
       title: 'TLS Secret',
       help: 'If TLS ends at the Ingress, clients need a token.',
       format: 'dns-subdomain',
-      lens: buildFirstTlsLens('secretName'),
+      lens: firstTlsSecretLens,
     },
     {
       path: tlsPath,
       title: 'TLS host',
       help: 'Usually the address of the API.',
-      lens: buildFirstTlsLens('hosts'),
+      lens: firstTlsHostLens,
     },
-    defineField(tlsPath, 'TLS entries', '', '- hosts: [api.example.com]\n  secretName: api-tls', hasMoreTls),
+    {
+      path: tlsPath,
+      title: 'TLS entries',
+      help: '',
+      example: '- hosts: [api.example.com]\n  secretName: api-tls',
+      when: hasSeveralTlsEntriesOrHosts,
+    },
     {
       path: `${ingressPath}.pathType`,
       title: 'Path type',
@@ -136,114 +119,135 @@ const ingressFold: FormRow = {
 
 /** Lists the extra names in the certificate, apart from the address of the API. */
 function listOtherCertificateNames(effective: JsonObject): readonly Json[] {
-  const apiHost = findAccessMethod(effective) && extractAddress(readAddressText(effective))?.host
-  return listExtraSans(effective).filter((name) => name !== apiHost)
+  const extraNames = listExtraSans(effective)
+  if (findAccessMethod(effective) === undefined) return extraNames
+  const apiAddress = extractAddress(readAddressText(effective))
+  return extraNames.filter((name) => name !== apiAddress?.host)
 }
 
-const namesFold: FormRow = {
+const certificateNamesSection: FormRow = {
   title: 'Other names in the certificate (SANs)',
   summarise: (_, { effective }) =>
     listOtherCertificateNames(effective)
       .map((name) => toTextOrFallback(name, ''))
       .join(', ') || t`none`,
   entries: [
-    defineField(
-      'controlPlane.proxy.extraSANs',
-      'Extra SANs',
-      'Clients reject the API under any other name.',
-      '- api.example.com',
-    ),
+    {
+      path: 'controlPlane.proxy.extraSANs',
+      title: 'Extra SANs',
+      help: 'Clients reject the API under any other name.',
+      example: '- api.example.com',
+    },
   ],
 }
 
-/** Since 0.24, `additionalSecrets` replaces `secret`, which still works. */
-const usesOneSecret: ConfigCondition = (config, view) =>
+/**
+ * Since 0.24, `additionalSecrets` replaces `secret`, which still works. So the fields for `secret` are shown
+ * for older charts, and for users who have set it.
+ */
+const shouldShowLegacySecret: ConfigCondition = (config, view) =>
   beforeVersion('0.24')(config, view) ||
   getDottedValue(view.minimalOverrides, 'exportKubeConfig.secret') !== undefined
 
-const hasAccount: ConfigCondition = (_, { minimalOverrides }) =>
-  getDottedValue(minimalOverrides, tokenAccountPath) !== undefined
+const hasKubeconfigServiceAccount: ConfigCondition = (_, { minimalOverrides }) =>
+  getDottedValue(minimalOverrides, kubeconfigAccountPath) !== undefined
 
-const kubeconfigFold: FormRow = {
+/** Holds if the API cannot be reached from outside the host cluster. */
+const isInternalOnly: ConfigCondition = (_, { effective }) => findAccessMethod(effective) === undefined
+
+const kubeconfigSection: FormRow = {
   title: 'Kubeconfig as a Secret',
   entries: [
-    defineField(
-      'exportKubeConfig.additionalSecrets',
-      'Additional Secrets',
-      'More kubeconfigs. Each needs its own server.',
-      '- name: team-a-kubeconfig\n  namespace: team-a\n  server: https://my-vcluster.vcluster-my-vcluster',
-    ),
+    {
+      path: 'exportKubeConfig.additionalSecrets',
+      title: 'Additional Secrets',
+      help: 'More kubeconfigs. Each needs its own server.',
+      example:
+        '- name: team-a-kubeconfig\n  namespace: team-a\n  server: https://my-vcluster.vcluster-my-vcluster',
+    },
     {
       path: 'exportKubeConfig.secret.name',
       title: 'Additional Secret name',
       help: 'A copy of the kubeconfig under this name.',
       format: 'dns-subdomain',
-      when: usesOneSecret,
+      when: shouldShowLegacySecret,
     },
     {
       path: 'exportKubeConfig.secret.namespace',
       title: 'Namespace of the Secret',
       help: 'Empty: the namespace of the virtual cluster.',
       format: 'dns-label',
-      when: usesOneSecret,
+      when: shouldShowLegacySecret,
     },
-    defineField('exportKubeConfig.context', 'Context name', 'The name of the context in the kubeconfig.'),
-    defineField(
-      'exportKubeConfig.server',
-      'Address of the API',
-      'The server in the exported kubeconfig.',
-      'https://my-vcluster.vcluster-my-vcluster',
-      (_, { effective }) => findAccessMethod(effective) === undefined,
-    ),
     {
-      path: `${tokenAccountPath}.name`,
+      path: 'exportKubeConfig.context',
+      title: 'Context name',
+      help: 'The name of the context in the kubeconfig.',
+    },
+    {
+      path: 'exportKubeConfig.server',
+      title: 'Address of the API',
+      help: 'The server in the exported kubeconfig.',
+      example: 'https://my-vcluster.vcluster-my-vcluster',
+      when: isInternalOnly,
+    },
+    {
+      path: `${kubeconfigAccountPath}.name`,
       title: 'Service account for a token',
       help: 'Its token replaces the client certificate.',
       format: 'dns-subdomain',
     },
     {
-      path: `${tokenAccountPath}.namespace`,
+      path: `${kubeconfigAccountPath}.namespace`,
       title: 'Service account namespace',
       help: 'Empty: kube-system.',
       format: 'dns-label',
-      when: hasAccount,
+      when: hasKubeconfigServiceAccount,
     },
-    defineField(
-      `${tokenAccountPath}.clusterRole`,
-      'Service account ClusterRole',
-      'What the token may do in the virtual cluster.',
-      'view',
-      hasAccount,
-    ),
-    defineField('exportKubeConfig.insecure', 'Skip TLS verification', 'Clients then accept any certificate.'),
+    {
+      path: `${kubeconfigAccountPath}.clusterRole`,
+      title: 'Service account ClusterRole',
+      help: 'What the token may do in the virtual cluster.',
+      example: 'view',
+      when: hasKubeconfigServiceAccount,
+    },
+    {
+      path: 'exportKubeConfig.insecure',
+      title: 'Skip TLS verification',
+      help: 'Clients then accept any certificate.',
+    },
   ],
 }
 
 const exampleRbacRules = "- apiGroups: ['']\n  resources: [endpoints]\n  verbs: [get, list]"
 const autoOrBooleanOptions = ['auto', 'true', 'false']
 
-const permissionsFold: FormRow = {
+const permissionsSection: FormRow = {
   title: 'Permissions on the host cluster (RBAC)',
   entries: [
-    defineField('rbac.role.enabled', 'Create the Role', 'If off, you must grant its permissions yourself.'),
-    defineField(
-      'rbac.role.extraRules',
-      'Extra Role rules',
-      'For the control plane, in its namespace.',
-      exampleRbacRules,
-    ),
+    {
+      path: 'rbac.role.enabled',
+      title: 'Create the Role',
+      help: 'If off, you must grant its permissions yourself.',
+    },
+    {
+      path: 'rbac.role.extraRules',
+      title: 'Extra Role rules',
+      help: 'For the control plane, in its namespace.',
+      example: exampleRbacRules,
+    },
     {
       path: 'rbac.clusterRole.enabled',
       title: 'Create the ClusterRole',
       help: 'If off, features that need it fail.',
       options: autoOrBooleanOptions,
     },
-    defineField(
-      'rbac.clusterRole.extraRules',
-      'Extra ClusterRole rules',
-      'For the control plane, in the whole host cluster.',
-      exampleRbacRules,
-    ),
+    {
+      path: 'rbac.clusterRole.extraRules',
+      title: 'Extra ClusterRole rules',
+      help: 'For the control plane, in the whole host cluster.',
+      example: exampleRbacRules,
+    },
     {
       path: 'rbac.enableVolumeSnapshotRules.enabled',
       title: 'Permissions for volume snapshots',
@@ -252,24 +256,24 @@ const permissionsFold: FormRow = {
       options: ['', ...autoOrBooleanOptions],
     },
     {
-      path: `${hostAccountPath}.name`,
+      path: `${controlPlaneAccountPath}.name`,
       title: 'Control-plane service account',
       help: 'Empty: vc- followed by the release name.',
       format: 'dns-subdomain',
     },
-    defineField(
-      `${hostAccountPath}.annotations`,
-      'Service account annotations',
-      'For example, a cloud role for the control plane.',
-      yamlExamples.annotations,
-    ),
+    {
+      path: `${controlPlaneAccountPath}.annotations`,
+      title: 'Service account annotations',
+      help: 'For example, a cloud role for the control plane.',
+      example: yamlExamples.annotations,
+    },
   ],
 }
 
 export const accessFolds: readonly FormRow[] = [
-  ingressFold,
-  serviceFold,
-  namesFold,
-  kubeconfigFold,
-  permissionsFold,
+  ingressSection,
+  serviceSection,
+  certificateNamesSection,
+  kubeconfigSection,
+  permissionsSection,
 ]

@@ -12,96 +12,31 @@ import type { Edit } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Makes the load balancer in front of the API public or internal, which is called its scheme. Each cloud has
-// its own Service annotations for that.
-//
-// A `CloudBalancer` has the annotations of one cloud: those for an `internal` load balancer, `older` ones
-// with the same effect, and `public` ones if that is not the cloud's default.
+// its own Service annotations for that, and a `CloudBalancer` lists them.
 
 export type Scheme = 'public' | 'internal'
 
-const annotationsPath = 'controlPlane.service.annotations'
+/** An annotation of the Service that decides the scheme. */
+interface SchemeAnnotation {
+  readonly key: string
+  readonly scheme: Scheme
+}
+
+const dottedAnnotationsPath = 'controlPlane.service.annotations'
+const dottedSourceRangesPath = 'controlPlane.service.spec.loadBalancerSourceRanges'
+
+export const serviceAnnotationsPath = dottedAnnotationsPath.split('.')
 
 /** The ranges of RFC 1918, which keep a load balancer private where no annotation is known. */
 export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
-export const serviceAnnotationsPath = annotationsPath.split('.')
+/** Older AWS documentation uses this value instead of "true". */
+const legacyInternalValue = '0.0.0.0/0'
 
-const findCloud = (platform: Platform | null): CloudBalancer | undefined =>
-  cloudBalancers.find((cloud) => cloud.platform === platform)
-
-/**
- * Returns the annotations that make a load balancer internal, or undefined if the platform is not a known
- * cloud.
- */
-export const getInternalAnnotations = (platform: Platform | null): CloudBalancer['internal'] | undefined =>
-  findCloud(platform)?.internal
-
-/**
- * Lists those of a cloud's scheme annotations that are set, and whether each asks for an internal load
- * balancer.
- */
-function listSchemeAnnotations({ internal, older }: CloudBalancer, values: JsonObject) {
-  const annotations = getDottedValue(values, annotationsPath)
-  return Object.entries({ ...internal, ...older }).flatMap(([key, internalValue]) => {
-    const value = isObject(annotations) ? annotations[key] : undefined
-    if (value === undefined || typeof value === 'object') return []
-    // Older AWS documentation uses `0.0.0.0/0` instead of "true".
-    return [
-      { key, isInternal: [internalValue.toLowerCase(), '0.0.0.0/0'].includes(String(value).toLowerCase()) },
-    ]
-  })
-}
-
-/** Checks whether we know the annotations that make a load balancer public or internal on this platform. */
-export const hasSchemeAnnotations = (platform: Platform | null): boolean => findCloud(platform) !== undefined
-
-/** Returns the scheme that the platform's annotations in `values` request, or null if none is set. */
-function readAnnotatedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
-  const cloud = findCloud(platform)
-  const [annotation] = cloud ? listSchemeAnnotations(cloud, values) : []
-  if (!annotation) return null
-  return annotation.isInternal ? 'internal' : 'public'
-}
-
-/**
- * Returns the scheme from the annotations or the platform's default, or null if it depends on the load
- * balancer controller.
- */
-export function readEffectiveScheme(values: JsonObject, platform: Platform | null): Scheme | null {
-  const cloud = findCloud(platform)
-  return readAnnotatedScheme(values, platform) ?? (cloud && !cloud.public ? 'public' : null)
-}
-
-/**
- * Finds another cloud whose annotations in `values` request an internal load balancer. Returns null if it is
- * internal on `platform` too.
- */
-export const findOtherInternalPlatform = (values: JsonObject, platform: Platform | null): Platform | null =>
-  readEffectiveScheme(values, platform) === 'internal'
-    ? null
-    : (cloudBalancers.find((cloud) => readEffectiveScheme(values, cloud.platform) === 'internal')?.platform ??
-      null)
-
-/** Returns the edits that remove the scheme annotations of all clouds. */
-export const buildClearSchemeEdits = (values: JsonObject): readonly Edit[] =>
-  cloudBalancers
-    .flatMap((cloud) => listSchemeAnnotations(cloud, values))
-    .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotationsPath, key] }))
-
-/** Returns the edits that make the load balancer public or internal. Other annotations stay. */
-const buildSchemeEdits = (values: JsonObject, platform: Platform | null, scheme: Scheme): readonly Edit[] => [
-  ...buildClearSchemeEdits(values),
-  ...Object.entries(findCloud(platform)?.[scheme] ?? {}).map(([key, value]): Edit => ({
-    op: 'set',
-    path: [...serviceAnnotationsPath, key],
-    value,
-  })),
-]
-
-/** Asks whether the load balancer is public or internal. */
+/** Asks whether the load balancer is public or internal. Its React component has its own title and help. */
 export const schemeQuestionEntry: QuestionEntry = {
   questionId: 'scheme',
-  paths: [annotationsPath],
+  paths: [dottedAnnotationsPath],
   title: '',
   help: '',
   answers: () => [
@@ -109,27 +44,116 @@ export const schemeQuestionEntry: QuestionEntry = {
     { value: 'internal', title: t`Internal` },
   ],
   read: ({ config, view }) => readEffectiveScheme(view.effective, config.cluster.platform),
-  applyAnswer: ({ config, view }, scheme) =>
-    buildSchemeEdits(view.effective, config.cluster.platform, scheme === 'internal' ? scheme : 'public'),
+  applyAnswer: ({ config, view }, answer) =>
+    buildSchemeEdits(view.effective, config.cluster.platform, answer === 'internal' ? 'internal' : 'public'),
 }
 
-const sourceRangesPath = 'controlPlane.service.spec.loadBalancerSourceRanges'
+/** Checks whether we know the annotations that make a load balancer public or internal on this platform. */
+export function hasSchemeAnnotations(platform: Platform | null): boolean {
+  return findCloud(platform) !== undefined
+}
 
 /**
- * Rewrites the load balancer annotations for the platform `to`. If it has no known annotation, source ranges
- * keep an internal one private.
+ * Returns the annotations that make a load balancer internal, or undefined if the platform is not a known
+ * cloud.
+ */
+export function getInternalAnnotations(platform: Platform | null): CloudBalancer['internal'] | undefined {
+  return findCloud(platform)?.internal
+}
+
+/**
+ * Returns the scheme from the annotations or the platform's default, or null if it depends on the load
+ * balancer controller.
+ */
+export function readEffectiveScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+  const annotatedScheme = readAnnotatedScheme(values, platform)
+  if (annotatedScheme) return annotatedScheme
+  const cloud = findCloud(platform)
+  if (!cloud) return null
+  const needsAnnotationsToBePublic = cloud.public !== undefined
+  return needsAnnotationsToBePublic ? null : 'public'
+}
+
+/**
+ * If the annotations ask for an internal load balancer, but only in the terms of another cloud than
+ * `platform`, returns that cloud. For example, it returns `gke` for GKE's annotation on EKS. Otherwise,
+ * returns null.
+ */
+export function findOtherInternalPlatform(values: JsonObject, platform: Platform | null): Platform | null {
+  if (readEffectiveScheme(values, platform) === 'internal') return null
+  const otherCloud = cloudBalancers.find(
+    (cloud) => readEffectiveScheme(values, cloud.platform) === 'internal',
+  )
+  return otherCloud?.platform ?? null
+}
+
+/** Returns the edits that remove the scheme annotations of all clouds. */
+export function buildClearSchemeEdits(values: JsonObject): readonly Edit[] {
+  return cloudBalancers
+    .flatMap((cloud) => listAnnotationsInValues(cloud, values))
+    .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotationsPath, key] }))
+}
+
+/**
+ * Rewrites the load balancer annotations for a new platform. If that has no known annotation, source ranges
+ * keep an internal load balancer private.
  */
 export function moveLoadBalancerToPlatform(
   values: JsonObject,
-  from: Platform | null,
-  to: Platform | null,
+  oldPlatform: Platform | null,
+  newPlatform: Platform | null,
 ): JsonObject {
-  const scheme = findOtherInternalPlatform(values, to) ? 'internal' : readAnnotatedScheme(values, from)
-  if (scheme === null || to === null) return values
-  const movedValues = buildSchemeEdits(values, to, scheme).reduce(applyEditToValues, values)
-  const wouldBecomePublic =
-    scheme === 'internal' &&
-    !hasSchemeAnnotations(to) &&
-    getDottedValue(values, sourceRangesPath) === undefined
-  return wouldBecomePublic ? withDottedValue(movedValues, sourceRangesPath, privateSourceRanges) : movedValues
+  // The annotations of any cloud show that the user wants it internal, even if the old platform was another
+  // one or unknown.
+  const isInternalOnOtherCloud = findOtherInternalPlatform(values, newPlatform) !== null
+  const scheme = isInternalOnOtherCloud ? 'internal' : readAnnotatedScheme(values, oldPlatform)
+  if (scheme === null || newPlatform === null) return values
+  const movedValues = buildSchemeEdits(values, newPlatform, scheme).reduce(applyEditToValues, values)
+  const hasSourceRanges = getDottedValue(values, dottedSourceRangesPath) !== undefined
+  const wouldBecomePublic = scheme === 'internal' && !hasSchemeAnnotations(newPlatform) && !hasSourceRanges
+  return wouldBecomePublic
+    ? withDottedValue(movedValues, dottedSourceRangesPath, privateSourceRanges)
+    : movedValues
+}
+
+function findCloud(platform: Platform | null): CloudBalancer | undefined {
+  return cloudBalancers.find((cloud) => cloud.platform === platform)
+}
+
+/** Returns the scheme that the platform's annotations in `values` request, or null if none is set. */
+function readAnnotatedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+  const cloud = findCloud(platform)
+  if (!cloud) return null
+  const [decidingAnnotation] = listAnnotationsInValues(cloud, values)
+  return decidingAnnotation?.scheme ?? null
+}
+
+/** Lists those of a cloud's scheme annotations that are set, each with the scheme that it asks for. */
+function listAnnotationsInValues(cloud: CloudBalancer, values: JsonObject): readonly SchemeAnnotation[] {
+  const serviceAnnotations = getDottedValue(values, dottedAnnotationsPath)
+  if (!isObject(serviceAnnotations)) return []
+  const { internal: internalAnnotations, older: legacyAnnotations } = cloud
+  const schemeAnnotations: SchemeAnnotation[] = []
+  for (const [key, internalValue] of Object.entries({ ...internalAnnotations, ...legacyAnnotations })) {
+    const value = serviceAnnotations[key]
+    // Null, a list or a map is not a valid value for an annotation.
+    if (value === undefined || typeof value === 'object') continue
+    const lowerCaseValue = String(value).toLowerCase()
+    const isInternal =
+      lowerCaseValue === internalValue.toLowerCase() || lowerCaseValue === legacyInternalValue
+    schemeAnnotations.push({ key, scheme: isInternal ? 'internal' : 'public' })
+  }
+  return schemeAnnotations
+}
+
+/** Returns the edits that make the load balancer public or internal. Other annotations stay. */
+function buildSchemeEdits(values: JsonObject, platform: Platform | null, scheme: Scheme): readonly Edit[] {
+  const cloud = findCloud(platform)
+  const newAnnotations = scheme === 'internal' ? cloud?.internal : cloud?.public
+  const additions = Object.entries(newAnnotations ?? {}).map(([key, value]): Edit => ({
+    op: 'set',
+    path: [...serviceAnnotationsPath, key],
+    value,
+  }))
+  return [...buildClearSchemeEdits(values), ...additions]
 }

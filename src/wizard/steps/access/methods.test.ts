@@ -8,9 +8,11 @@ import {
   readValues,
 } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
-import { readAddressText, buildAddressEdits, buildAccessMethodEdits, findAccessMethod } from './methods.ts'
+import { findAccessMethod } from './methods.ts'
 import { parseAddress } from './address.ts'
 import { gatewayInput, parseGateway, parseNetworks } from './set-up.ts'
+import { buildAddressEdits, readAddressText } from './address-settings.ts'
+import { buildAccessMethodEdits } from './access-question.ts'
 
 const catalog = await loadCatalog(defaultConfig.chart)
 
@@ -99,14 +101,17 @@ test.each([
   ['[2001:DB8::7]:6443', '[2001:db8::7]:6443'],
   ['2001:db8::7', '2001:db8::7'],
   ['', ''],
-])('reads the address %j', (text, value) => expect(parseAddress(text, false)).toEqual({ ok: true, value }))
+])('reads the address %j', (text, value) =>
+  expect(parseAddress(text, { requiresDnsName: false })).toEqual({ ok: true, value }),
+)
 
 test.each(['two words', 'a_b.corp', 'a..corp', 'a.corp:99999', 'ftp://a.corp', '-a.corp'])(
   'rejects the address %j',
-  (text) => expect(parseAddress(text, false).ok).toBe(false),
+  (text) => expect(parseAddress(text, { requiresDnsName: false }).ok).toBe(false),
 )
 
-test('an Ingress needs a name', () => expect(parseAddress('10.0.0.7', true).ok).toBe(false))
+test('an Ingress needs a name', () =>
+  expect(parseAddress('10.0.0.7', { requiresDnsName: true }).ok).toBe(false))
 
 test('a Gateway keeps its other settings', () => {
   const text =

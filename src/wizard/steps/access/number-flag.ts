@@ -4,62 +4,82 @@ import type { Lens } from '../../form/step.ts'
 // Lets a form field edit one numeric flag, such as `--max-requests-inflight=400`, in a list of command-line
 // arguments.
 
-/** The position of a flag in a list of arguments. */
-interface FlagPlace {
+/** One occurrence of a flag in a list of arguments. */
+interface FlagOccurrence {
   /** The index of `--name=value` or of `--name`. */
   readonly index: number
-  /** 2 if name and value are separate arguments. */
-  readonly length: 1 | 2
   readonly value: string
+  readonly isValueInNextArgument: boolean
 }
 
-/** Kubernetes treats `_` in flag names as `-`. */
-const getFlagName = (argument: string): string => (argument.split('=', 1)[0] ?? '').replaceAll('_', '-')
+const wholeNumberPattern = /^\d+$/
 
-const isFlagValue = (argument: Json | undefined): argument is string | number =>
-  typeof argument === 'number' || (typeof argument === 'string' && !argument.startsWith('--'))
+/**
+ * Reads and writes a numeric flag in a list of arguments. `flagName` includes the leading dashes. A value
+ * that is not a whole number is read as text.
+ */
+export function buildNumberFlagLens(flagName: string, defaultValue: number): Lens {
+  return {
+    partName: flagName,
+    defaultValue,
+    type: 'integer',
+    read: (args) => {
+      const text = findOccurrences(asList(args), flagName).at(-1)?.value
+      const isWholeNumber = text !== undefined && wholeNumberPattern.test(text)
+      return isWholeNumber ? Number(text) : text
+    },
+    write: (args, value) => {
+      const newArgs = withFlag(asList(args), flagName, typeof value === 'number' ? String(value) : undefined)
+      return newArgs.length > 0 ? newArgs : undefined
+    },
+  }
+}
 
-/** Finds all positions of a flag. The last one takes effect. */
-function findFlag(args: JsonArray, flagName: string): readonly FlagPlace[] {
-  return args.flatMap((argument, index): readonly FlagPlace[] => {
-    if (typeof argument !== 'string' || getFlagName(argument) !== flagName) return []
+/** Finds all occurrences of a flag. The last one takes effect. */
+function findOccurrences(args: JsonArray, flagName: string): readonly FlagOccurrence[] {
+  const occurrences: FlagOccurrence[] = []
+  for (const [index, argument] of args.entries()) {
+    if (typeof argument !== 'string' || getFlagName(argument) !== flagName) continue
     const equalsIndex = argument.indexOf('=')
-    if (equalsIndex >= 0) return [{ index, length: 1, value: argument.slice(equalsIndex + 1) }]
     const nextArgument = args[index + 1]
-    return isFlagValue(nextArgument)
-      ? [{ index, length: 2, value: String(nextArgument) }]
-      : [{ index, length: 1, value: '' }]
-  })
+    if (equalsIndex >= 0) {
+      occurrences.push({ index, value: argument.slice(equalsIndex + 1), isValueInNextArgument: false })
+    } else if (isFlagValue(nextArgument)) {
+      occurrences.push({ index, value: String(nextArgument), isValueInNextArgument: true })
+    } else {
+      occurrences.push({ index, value: '', isValueInNextArgument: false })
+    }
+  }
+  return occurrences
 }
 
 /**
  * Sets a flag in a list of arguments, or removes it if the value is undefined. If the flag is repeated, only
- * the last position stays.
+ * the last occurrence stays.
  */
-function writeFlag(args: JsonArray, flagName: string, value: string | undefined): JsonArray {
-  const places = findFlag(args, flagName)
-  const last = places.at(-1)
-  if (!last && value !== undefined) return [...args, `${flagName}=${value}`]
-  const flagIndexes = new Set(
-    places.flatMap(({ index, length }) => (length === 2 ? [index, index + 1] : [index])),
+function withFlag(args: JsonArray, flagName: string, value: string | undefined): JsonArray {
+  const occurrences = findOccurrences(args, flagName)
+  const lastOccurrence = occurrences.at(-1)
+  if (!lastOccurrence && value !== undefined) return [...args, `${flagName}=${value}`]
+  const oldFlagIndexes = new Set(
+    occurrences.flatMap(({ index, isValueInNextArgument }) =>
+      isValueInNextArgument ? [index, index + 1] : [index],
+    ),
   )
-  return args.flatMap((argument, index) => {
-    if (index === last?.index && value !== undefined) return [`${flagName}=${value}`]
-    return flagIndexes.has(index) ? [] : [argument]
-  })
+  const newArgs: Json[] = []
+  for (const [index, argument] of args.entries()) {
+    if (index === lastOccurrence?.index && value !== undefined) newArgs.push(`${flagName}=${value}`)
+    else if (!oldFlagIndexes.has(index)) newArgs.push(argument)
+  }
+  return newArgs
 }
 
-/** Reads and writes a numeric flag in a list of arguments. */
-export const buildNumberFlagLens = (name: string, defaultValue: number): Lens => ({
-  partName: name,
-  defaultValue,
-  type: 'integer',
-  read: (args) => {
-    const text = findFlag(asList(args), name).at(-1)?.value
-    return text === undefined || !/^\d+$/.test(text) ? text : Number(text)
-  },
-  write: (args, value) => {
-    const list = writeFlag(asList(args), name, typeof value === 'number' ? String(value) : undefined)
-    return list.length > 0 ? list : undefined
-  },
-})
+/** Kubernetes treats `_` in flag names as `-`. */
+function getFlagName(argument: string): string {
+  const [name = ''] = argument.split('=', 1)
+  return name.replaceAll('_', '-')
+}
+
+function isFlagValue(argument: Json | undefined): argument is string | number {
+  return typeof argument === 'number' || (typeof argument === 'string' && !argument.startsWith('--'))
+}

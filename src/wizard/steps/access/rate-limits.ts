@@ -1,43 +1,49 @@
+import type { JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isK8sDistroSelected, getDottedValue } from '../../form/conditions.ts'
 import { buildNumberFlagLens } from './number-flag.ts'
-import type { FieldEntry, FormRow } from '../../form/step.ts'
+import type { FormRow, Lens } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 
-// The section "API server rate limits" of the Access step. Each field edits one flag in the API server's
-// `extraArgs`.
+// The collapsible section "API server rate limits" of the Access step. Each field edits one flag in the API
+// server's `extraArgs`, whose value is a whole number from 0.
 
-const defineLimitField = (name: string, defaultValue: number, title: string, help: string): FieldEntry => ({
-  path: 'controlPlane.distro.k8s.apiServer.extraArgs',
-  title,
-  help,
-  format: 'natural',
-  lens: buildNumberFlagLens(name, defaultValue),
-})
+const extraArgsPath = 'controlPlane.distro.k8s.apiServer.extraArgs'
 
-const limitFields: readonly FieldEntry[] = [
-  defineLimitField(
-    '--max-requests-inflight',
-    400,
-    'Max requests in flight',
-    'Concurrent reads. A higher limit needs more memory.',
-  ),
-  defineLimitField(
-    '--max-mutating-requests-inflight',
-    200,
-    'Max mutating requests in flight',
-    'Concurrent writes. A higher limit adds load on the store.',
-  ),
-]
+const defaultMaxReads = 400
+const defaultMaxWrites = 200
+const maxReadsLens = buildNumberFlagLens('--max-requests-inflight', defaultMaxReads)
+const maxWritesLens = buildNumberFlagLens('--max-mutating-requests-inflight', defaultMaxWrites)
 
 export const rateLimitsFold: FormRow = {
   title: 'API server rate limits',
   when: isK8sDistroSelected,
   summarise: (_, { effective }) => {
-    const [reads = '', writes = ''] = limitFields.map(({ path, lens }) =>
-      toTextOrFallback(lens?.read(getDottedValue(effective, path)) ?? lens?.defaultValue, ''),
-    )
-    return t`${reads} reads, ${writes} writes`
+    const maxReads = formatLimit(maxReadsLens, effective)
+    const maxWrites = formatLimit(maxWritesLens, effective)
+    return t`${maxReads} reads, ${maxWrites} writes`
   },
-  entries: limitFields,
+  entries: [
+    {
+      path: extraArgsPath,
+      title: 'Max requests in flight',
+      help: 'Concurrent reads. A higher limit needs more memory.',
+      format: 'natural',
+      lens: maxReadsLens,
+    },
+    {
+      path: extraArgsPath,
+      title: 'Max mutating requests in flight',
+      help: 'Concurrent writes. A higher limit adds load on the store.',
+      format: 'natural',
+      lens: maxWritesLens,
+    },
+  ],
+}
+
+/** Returns the value of a flag as text, or its default if it is not set. */
+function formatLimit(flagLens: Lens, values: JsonObject): string {
+  const args = getDottedValue(values, extraArgsPath)
+  const limit = flagLens.read(args) ?? flagLens.defaultValue
+  return toTextOrFallback(limit, '')
 }

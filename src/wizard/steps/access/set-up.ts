@@ -2,6 +2,7 @@ import {
   buildDnsRecordSteps,
   formatValidators,
   isObject,
+  type JsonArray,
   type JsonObject,
   asList,
   listLoadBalancerChecks,
@@ -13,24 +14,33 @@ import type { ConfigCondition, MultiSettingTextInput } from '../../form/step.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { isIp, parseAddress } from './address.ts'
 import { moveLoadBalancerToPlatform } from './load-balancer.ts'
-import {
-  findAccessMethod,
-  accessMethods,
-  accessQuestion,
-  readAddressText,
-  buildAddressEdits,
-  fixedIpPath,
-  sourceRangesPath,
-  readDottedString,
-} from './methods.ts'
+import { accessQuestion } from './access-question.ts'
+import { buildAddressEdits, readAddressText } from './address-settings.ts'
+import { accessMethods, findAccessMethod, fixedIpPath, sourceRangesPath } from './methods.ts'
 
-// The text inputs that go with the question "API access": the address, the allowed networks, a fixed IP
-// address and the Gateway. `apiAccessSetUp` bundles them with the question as one feature.
+// The text inputs that go with the question "API access": the address, the source ranges, a fixed IP address
+// and the Gateway. `apiAccessSetUp` bundles them with the question as one feature. Each input has a `parse`
+// function that checks and tidies the typed text, which its `write` function then receives.
 
-const usesAccessMethod =
-  (id: string): ConfigCondition =>
+interface GatewayReference {
+  readonly name: string
+  /** Undefined stands for the namespace of the virtual cluster. */
+  readonly namespace: string | undefined
+}
+
+const parentRefsPath = 'controlPlane.tlsRoute.parentRefs'
+const ipv4Bits = 32
+const ipv6Bits = 128
+
+/** Matches the number after the slash in a range, such as the 8 in `10.0.0.0/8`. */
+const prefixLengthPattern = /^\d{1,3}$/
+
+const whenAccessMethodIs =
+  (methodId: string): ConfigCondition =>
   (_, { effective }) =>
-    findAccessMethod(effective)?.id === id
+    findAccessMethod(effective)?.id === methodId
+
+const usesLoadBalancer = whenAccessMethodIs('load-balancer')
 
 /** The address of the API. It is written to the certificate, the kubeconfig and the route. */
 export const addressInput: MultiSettingTextInput = {
@@ -38,89 +48,45 @@ export const addressInput: MultiSettingTextInput = {
   example: 'api.example.com',
   when: (_, { effective }) => findAccessMethod(effective) !== undefined,
   read: ({ view }) => readAddressText(view.effective),
-  parse: (text, { view }) => parseAddress(text, findAccessMethod(view.effective)?.hostPath !== undefined),
+  parse: (text, { view }) => {
+    const requiresDnsName = findAccessMethod(view.effective)?.hostPath !== undefined
+    return parseAddress(text, { requiresDnsName })
+  },
   write: ({ view }, address) => buildAddressEdits(view, address),
 }
 
-const countAddressBits = (address: string): number => (address.includes(':') ? 128 : 32)
-
-function isNetwork(text: string): boolean {
-  const [host = '', prefixLength, ...extraParts] = text.split('/')
-  if (!isIp(host) || extraParts.length > 0) return false
-  if (prefixLength === undefined) return true
-  return /^\d{1,3}$/.test(prefixLength) && Number(prefixLength) <= countAddressBits(host)
-}
-
-/**
- * Parses address ranges and single addresses, separated by spaces, commas or semicolons. A single address
- * becomes a range: `10.0.0.1/32`.
- */
-export function parseNetworks(text: string): Parsed<string> {
-  const networks = text.split(/[\s,;]+/).filter((network) => network !== '')
-  const invalidNetwork = networks.find((network) => !isNetwork(network))
-  if (invalidNetwork !== undefined)
-    return { ok: false, reason: t`${invalidNetwork} is not an address range such as 10.0.0.0/8.` }
-  const cidrs = networks.map((network) =>
-    network.includes('/') ? network : `${network}/${countAddressBits(network)}`,
-  )
-  return { ok: true, value: cidrs.join(', ') }
-}
-
-/** The networks that may use the load balancer, separated by commas. An empty text allows everyone. */
+/** The address ranges that may use the load balancer, separated by commas. An empty text allows everyone. */
 export const sourceRangesInput: MultiSettingTextInput = {
   path: () => sourceRangesPath,
   example: '10.0.0.0/8',
-  when: usesAccessMethod('load-balancer'),
+  when: usesLoadBalancer,
   read: ({ view }) =>
     asList(getDottedValue(view.effective, sourceRangesPath))
       .filter((range) => typeof range === 'string')
       .join(', '),
   parse: parseNetworks,
-  write: (_, networks) => [
-    buildSetOrUnsetEdit(sourceRangesPath, networks === '' ? undefined : networks.split(', ')),
-  ],
+  write: (_, rangesText) => {
+    const ranges = rangesText === '' ? undefined : rangesText.split(', ')
+    return [buildSetOrUnsetEdit(sourceRangesPath, ranges)]
+  },
 }
 
-/** AWS rejects or ignores a fixed address. One that is set stays visible, so that it can be removed. */
-export const offersFixedIp: ConfigCondition = (config, view) =>
-  usesAccessMethod('load-balancer')(config, view) &&
-  (config.cluster.platform !== 'eks' || readDottedString(view.effective, fixedIpPath) !== '')
+/**
+ * AWS rejects or ignores a fixed IP address. So on EKS, the field is shown only while it has a value, which
+ * the user can then remove.
+ */
+export const offersFixedIp: ConfigCondition = (config, view) => {
+  if (!usesLoadBalancer(config, view)) return false
+  return config.cluster.platform !== 'eks' || readFixedIp(view.effective) !== ''
+}
 
 export const fixedIpInput: MultiSettingTextInput = {
   path: () => fixedIpPath,
   example: '192.0.2.10',
   when: offersFixedIp,
-  read: ({ view }) => readDottedString(view.effective, fixedIpPath),
-  parse: (text) =>
-    text.trim() === '' || isIp(text.trim())
-      ? { ok: true, value: text.trim() }
-      : { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` },
+  read: ({ view }) => readFixedIp(view.effective),
+  parse: parseFixedIp,
   write: (_, ip) => [buildSetOrUnsetEdit(fixedIpPath, ip || undefined)],
-}
-
-const parentRefsPath = 'controlPlane.tlsRoute.parentRefs'
-
-function readParentRefs(values: JsonObject) {
-  const [firstRef, ...otherRefs] = asList(getDottedValue(values, parentRefsPath))
-  return { first: isObject(firstRef) ? firstRef : {}, others: otherRefs }
-}
-
-/**
- * Parses a Gateway as kubectl names it: `infra/public`, or `public` in the namespace of the virtual cluster.
- */
-export function parseGateway(text: string): Parsed<string> {
-  const parts = text
-    .trim()
-    .replace(/^gateway\//i, '')
-    .split('/')
-  const [name = '', namespace] = parts.toReversed()
-  if (text.trim() === '') return { ok: true, value: '' }
-  if (parts.length > 2) return { ok: false, reason: t`Enter its namespace and name, such as infra/public.` }
-  const failure = [
-    formatValidators['dns-subdomain'](name),
-    namespace === undefined ? null : formatValidators['dns-label'](namespace),
-  ].find((result) => result?.ok === false)
-  return failure ?? { ok: true, value: parts.join('/') }
 }
 
 /**
@@ -129,22 +95,18 @@ export function parseGateway(text: string): Parsed<string> {
 export const gatewayInput: MultiSettingTextInput = {
   path: () => parentRefsPath,
   example: 'infra/public',
-  when: usesAccessMethod('gateway'),
+  when: whenAccessMethodIs('gateway'),
   read: ({ view }) => {
-    const { namespace, name } = readParentRefs(view.effective).first
+    const { namespace, name } = readParentRefs(view.effective).firstRef
     return [namespace, name]
       .filter((part): part is string => typeof part === 'string' && part !== '')
       .join('/')
   },
   parse: parseGateway,
-  write: ({ view }, gateway) => {
-    const { first: firstRef, others: otherRefs } = readParentRefs(view.effective)
-    const { name: _, namespace: __, ...otherProperties } = firstRef
-    const [name = '', namespace] = gateway.split('/').toReversed()
-    const newRefs = [
-      ...(name ? [{ name, ...(namespace && { namespace }), ...otherProperties }] : []),
-      ...otherRefs,
-    ]
+  write: ({ view }, gatewayText) => {
+    const { firstRef, otherRefs } = readParentRefs(view.effective)
+    const gateway = splitGatewayText(gatewayText)
+    const newRefs = gateway.name === '' ? otherRefs : [withGateway(firstRef, gateway), ...otherRefs]
     return [buildSetOrUnsetEdit(parentRefsPath, newRefs.length > 0 ? newRefs : undefined)]
   },
 }
@@ -152,11 +114,87 @@ export const gatewayInput: MultiSettingTextInput = {
 export const apiAccessSetUp: SetUp = {
   question: accessQuestion,
   textInputs: [addressInput, sourceRangesInput, fixedIpInput, gatewayInput],
-  ownedPaths: accessMethods.flatMap(({ enabledBy: [switchPath], otherPaths = [] }) => [
-    switchPath,
-    ...otherPaths,
-  ]),
+  ownedPaths: accessMethods.flatMap(({ enabledBy, otherPaths = [] }) => [enabledBy.path, ...otherPaths]),
   adaptToPlatform: moveLoadBalancerToPlatform,
   listHostChecks: listLoadBalancerChecks,
   listPostInstallSteps: buildDnsRecordSteps,
+}
+
+/**
+ * Parses address ranges and single addresses, separated by spaces, commas or semicolons:
+ * `10.0.0.0/8; 192.0.2.1` gives `10.0.0.0/8, 192.0.2.1/32`.
+ */
+export function parseNetworks(text: string): Parsed<string> {
+  const entries = text.split(/[\s,;]+/).filter((entry) => entry !== '')
+  const invalidEntry = entries.find((entry) => !isRangeOrIp(entry))
+  if (invalidEntry !== undefined) {
+    return { ok: false, reason: t`${invalidEntry} is not an address range such as 10.0.0.0/8.` }
+  }
+  const ranges = entries.map((entry) =>
+    entry.includes('/') ? entry : `${entry}/${getMaxPrefixLength(entry)}`,
+  )
+  return { ok: true, value: ranges.join(', ') }
+}
+
+function isRangeOrIp(text: string): boolean {
+  const [ip = '', prefixLength, ...extraParts] = text.split('/')
+  if (!isIp(ip) || extraParts.length > 0) return false
+  if (prefixLength === undefined) return true
+  return prefixLengthPattern.test(prefixLength) && Number(prefixLength) <= getMaxPrefixLength(ip)
+}
+
+function getMaxPrefixLength(ip: string): number {
+  return ip.includes(':') ? ipv6Bits : ipv4Bits
+}
+
+function readFixedIp(values: JsonObject): string {
+  const ip = getDottedValue(values, fixedIpPath)
+  return typeof ip === 'string' ? ip : ''
+}
+
+function parseFixedIp(text: string): Parsed<string> {
+  const ip = text.trim()
+  if (ip === '' || isIp(ip)) return { ok: true, value: ip }
+  return { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` }
+}
+
+/**
+ * Parses a Gateway as kubectl names it: `infra/public`, or `public` in the namespace of the virtual cluster.
+ * A leading `gateway/` is dropped.
+ */
+export function parseGateway(text: string): Parsed<string> {
+  if (text.trim() === '') return { ok: true, value: '' }
+  const gatewayText = text.trim().replace(/^gateway\//i, '')
+  const hasSeveralSlashes = gatewayText.split('/').length > 2
+  if (hasSeveralSlashes) return { ok: false, reason: t`Enter its namespace and name, such as infra/public.` }
+
+  const { name, namespace } = splitGatewayText(gatewayText)
+  const parsedName = formatValidators['dns-subdomain'](name)
+  if (!parsedName.ok) return parsedName
+  if (namespace !== undefined) {
+    const parsedNamespace = formatValidators['dns-label'](namespace)
+    if (!parsedNamespace.ok) return parsedNamespace
+  }
+  return { ok: true, value: gatewayText }
+}
+
+function splitGatewayText(gatewayText: string): GatewayReference {
+  const parts = gatewayText.split('/')
+  return { name: parts.at(-1) ?? '', namespace: parts.at(-2) }
+}
+
+/** Reads the references to the Gateways that the TLSRoute attaches to. */
+function readParentRefs(values: JsonObject): {
+  readonly firstRef: JsonObject
+  readonly otherRefs: JsonArray
+} {
+  const [firstRef, ...otherRefs] = asList(getDottedValue(values, parentRefsPath))
+  return { firstRef: isObject(firstRef) ? firstRef : {}, otherRefs }
+}
+
+/** Points a reference at another Gateway. Its other properties, such as `sectionName`, stay. */
+function withGateway(parentRef: JsonObject, { name, namespace }: GatewayReference): JsonObject {
+  const otherEntries = Object.entries(parentRef).filter(([key]) => key !== 'name' && key !== 'namespace')
+  const otherProperties = Object.fromEntries(otherEntries)
+  return namespace ? { name, namespace, ...otherProperties } : { name, ...otherProperties }
 }

@@ -1,5 +1,5 @@
 import { suggestHostClasses } from '../../form/host-classes.ts'
-import { accessQuestion, findAccessMethod } from './methods.ts'
+import { findAccessMethod } from './methods.ts'
 import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigCondition, StepEntry, FieldEntry, Step } from '../../form/step.ts'
 import { auditGroup } from './audit.ts'
@@ -7,6 +7,7 @@ import { accessFolds, hasServiceType } from './folds.ts'
 import { rateLimitsFold } from './rate-limits.ts'
 import { offersFixedIp } from './set-up.ts'
 import { signInGroup } from './sign-in.ts'
+import { accessQuestion } from './access-question.ts'
 
 // The form of the Access step: how clients reach the API, how they sign in, and whether their requests are
 // logged.
@@ -14,7 +15,7 @@ import { signInGroup } from './sign-in.ts'
 /**
  * Holds if the access method has no setting of its own for the address, as with a load balancer or node port.
  */
-const hasNoHostSetting: ConfigCondition = (_, { effective }) => {
+const lacksHostnameSetting: ConfigCondition = (_, { effective }) => {
   const method = findAccessMethod(effective)
   return method !== undefined && method.hostPath === undefined
 }
@@ -50,7 +51,11 @@ const accessFields: readonly StepEntry[] = [
     'Also used in the certificate and the kubeconfig.',
     whenSettingIsTrue('controlPlane.tlsRoute.enabled'),
   ),
-  defineAddressField('exportKubeConfig.server', 'The server in the exported kubeconfig.', hasNoHostSetting),
+  defineAddressField(
+    'exportKubeConfig.server',
+    'The server in the exported kubeconfig.',
+    lacksHostnameSetting,
+  ),
   ingressClassField,
   {
     path: 'controlPlane.tlsRoute.parentRefs',

@@ -1,4 +1,12 @@
-import { apply, getAtPath, isObject, type Store, deriveTopology } from '../../../core/index.ts'
+import {
+  apply,
+  getAtPath,
+  isObject,
+  type Json,
+  type JsonObject,
+  type Store,
+  deriveTopology,
+} from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import type { Question } from '../../actions/question-input.ts'
@@ -16,16 +24,44 @@ import type { Edit, Config } from '../../../core/config.ts'
 const deployedEtcdPath = 'controlPlane.backingStore.etcd.deploy'.split('.')
 const embeddedEtcdPath = 'controlPlane.backingStore.etcd.embedded'.split('.')
 
+/** The settings of a volume claim that embedded etcd takes over from deployed etcd. */
+const inheritedClaimKeys = ['size', 'storageClass']
+
+export const backingStoreQuestion: Question = {
+  id: 'store',
+  read: ({ view }) => readStoreId(view.effective),
+  applyAnswer: (state, store, charts) => {
+    const newConfig = switchStore(state.config, store as Store)
+    // The new store is sized for one node failure, so scale it up if the user chose that two nodes may fail.
+    const mustSurviveTwoFailures = store !== 'sqlite' && readFailuresAnswer(state) === 'two'
+    return mustSurviveTwoFailures ? scaleToSurviveFailures(newConfig, 2, charts) : newConfig
+  },
+}
+
+/** Returns the title of the store that the chart will use. */
+export function describeBackingStore({ config, view }: ConfigWithView): string {
+  const { store } = deriveTopology(view.effective, config.chart)
+  return translate(backingStores.find(({ id }) => id === store)?.title ?? store)
+}
+
+function switchStore(config: Config, store: Store): Config {
+  const needsMigration = store === 'embedded-etcd' && runsDeployedEtcd(config)
+  if (needsMigration) return apply(config, { edits: buildMigrationEdits(config) })
+  const overrides = withBackingStore(config.overrides, store, buildPresetInput(config))
+  // The values that the starting point has generated depend on the store, so they are adapted. The user's own
+  // values stay.
+  return regenerateStartingPoint(apply(config, { overrides }))
+}
+
 /**
- * Checks whether the installed release uses deployed etcd, based on its values or, if they are unknown, on
- * those in the wizard.
+ * Checks whether an installed release uses deployed etcd. If the user has not provided its values, those in
+ * the wizard stand in for them, but only for an upgrade.
  */
 function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
-  // `cluster.previous` is the installed release, if the user has provided it.
-  const values = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
+  const installedValues = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
   return (
-    getAtPath(values, [...deployedEtcdPath, 'enabled']) === true &&
-    getAtPath(values, [...embeddedEtcdPath, 'enabled']) !== true
+    getAtPath(installedValues, [...deployedEtcdPath, 'enabled']) === true &&
+    getAtPath(installedValues, [...embeddedEtcdPath, 'enabled']) !== true
   )
 }
 
@@ -37,45 +73,34 @@ function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
 function buildMigrationEdits({ cluster, overrides }: Config): readonly Edit[] {
   const etcdSettings =
     getAtPath(overrides, deployedEtcdPath) ?? getAtPath(cluster.previous?.values ?? {}, deployedEtcdPath)
-  // Embedded etcd gets the volume size and storage class of the old etcd, unless the user has set others.
-  const claimEdits = ['size', 'storageClass'].flatMap((key): readonly Edit[] => {
-    const claimPath = ['statefulSet', 'persistence', 'volumeClaim', key]
-    const path = ['controlPlane', ...claimPath]
-    const value = getAtPath(etcdSettings ?? {}, claimPath)
-    return value === undefined || getAtPath(overrides, path) !== undefined ? [] : [{ op: 'set', path, value }]
-  })
-  return [
+  const edits: Edit[] = [
     { op: 'unset', path: ['controlPlane', 'backingStore', 'database'] },
     { op: 'unset', path: ['controlPlane', 'backingStore', 'etcd', 'external'] },
-    ...(isObject(etcdSettings) ? [{ op: 'set', path: deployedEtcdPath, value: etcdSettings } as const] : []),
-    ...claimEdits,
+  ]
+  if (isObject(etcdSettings)) edits.push({ op: 'set', path: deployedEtcdPath, value: etcdSettings })
+  return [
+    ...edits,
+    ...buildInheritedClaimEdits(etcdSettings ?? {}, overrides),
+    // Only one store may be enabled. The chart still runs the old etcd as long as `migrateFromDeployedEtcd`
+    // is set.
     { op: 'unset', path: [...deployedEtcdPath, 'enabled'] },
     { op: 'set', path: [...embeddedEtcdPath, 'migrateFromDeployedEtcd'], value: true },
     { op: 'set', path: [...embeddedEtcdPath, 'enabled'], value: true },
   ]
 }
 
-export const backingStoreQuestion: Question = {
-  id: 'store',
-  read: ({ view }) => readStoreId(view.effective),
-  applyAnswer: (input, store, charts) => {
-    const { config } = input
-    let newConfig: Config
-    if (store === 'embedded-etcd' && runsDeployedEtcd(config)) {
-      newConfig = apply(config, { edits: buildMigrationEdits(config) })
-    } else {
-      const overrides = withBackingStore(config.overrides, store as Store, buildPresetInput(config))
-      newConfig = regenerateStartingPoint(apply(config, { overrides }))
-    }
-    // The new store is sized for one node failure, so scale it up if the user chose two.
-    return store !== 'sqlite' && readFailuresAnswer(input) === 'two'
-      ? scaleToSurviveFailures(newConfig, 2, charts)
-      : newConfig
-  },
-}
-
-/** Returns the title of the store that the chart will use. */
-export function describeBackingStore({ config, view }: ConfigWithView): string {
-  const { store } = deriveTopology(view.effective, config.chart)
-  return translate(backingStores.find(({ id }) => id === store)?.title ?? store)
+/**
+ * Gives the control plane the volume size and storage class of the old etcd, unless the user has set others.
+ */
+function buildInheritedClaimEdits(etcdSettings: Json, overrides: JsonObject): readonly Edit[] {
+  const edits: Edit[] = []
+  for (const key of inheritedClaimKeys) {
+    const claimPath = ['statefulSet', 'persistence', 'volumeClaim', key]
+    const controlPlanePath = ['controlPlane', ...claimPath]
+    const etcdValue = getAtPath(etcdSettings, claimPath)
+    const isSetByUser = getAtPath(overrides, controlPlanePath) !== undefined
+    if (etcdValue !== undefined && !isSetByUser)
+      edits.push({ op: 'set', path: controlPlanePath, value: etcdValue })
+  }
+  return edits
 }

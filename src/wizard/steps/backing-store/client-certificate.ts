@@ -14,24 +14,27 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 
 const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 
-/** Returns the folder that has all three files, or null while they are in different folders. */
-function findCommonFolder(values: JsonObject): string | null {
-  const [firstFolder = null, ...otherFolders] = etcdClientFilePaths
-    .map((path) => getAtPath(values, path))
-    .map((file) => (typeof file === 'string' ? findMountFolder(file) : null))
-  return otherFolders.every((folder) => folder === firstFolder) ? firstFolder : null
-}
-
 /**
  * Moves the existing mount to the folder of the files. It never adds a missing mount; only a fix does that.
  */
 export const etcdClientMount: SetUp = {
-  updateAfterChange: (before, { config: { overrides } }) => {
-    const folder = findCommonFolder(overrides)
-    if (folder === null || folder === findCommonFolder(before.config.overrides)) return overrides
-    const newMounts = setEtcdClientMount(overrides, folder)
-    // A longer list would mean that the mount was added, not moved.
-    const oldMountCount = asList(getDottedValue(overrides, mountsPath)).length
-    return newMounts?.length === oldMountCount ? withDottedValue(overrides, mountsPath, newMounts) : overrides
+  updateAfterChange: (oldState, newState) => {
+    const { overrides } = newState.config
+    const newFolder = findCommonFolder(overrides)
+    if (newFolder === null || newFolder === findCommonFolder(oldState.config.overrides)) return overrides
+    const oldMounts = asList(getDottedValue(overrides, mountsPath))
+    const newMounts = setEtcdClientMount(overrides, newFolder)
+    // Null means that the mount cannot be moved, and a longer list that it was added instead.
+    const isMountMoved = newMounts !== null && newMounts.length === oldMounts.length
+    return isMountMoved ? withDottedValue(overrides, mountsPath, newMounts) : overrides
   },
+}
+
+/** Returns the folder that has all three files, or null while they are in different folders. */
+function findCommonFolder(values: JsonObject): string | null {
+  const [firstFolder = null, ...otherFolders] = etcdClientFilePaths.map((settingPath) => {
+    const filePath = getAtPath(values, settingPath)
+    return typeof filePath === 'string' ? findMountFolder(filePath) : null
+  })
+  return otherFolders.every((folder) => folder === firstFolder) ? firstFolder : null
 }

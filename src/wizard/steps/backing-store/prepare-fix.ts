@@ -1,4 +1,4 @@
-import { apply, resolveDeploymentMode, deriveTopology } from '../../../core/index.ts'
+import { apply, resolveDeploymentMode, deriveTopology, type Store } from '../../../core/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { getReplicasPath } from '../../form/components.ts'
@@ -7,55 +7,93 @@ import { nodeFailuresQuestion } from '../high-availability/choice.ts'
 import { backingStoreQuestion } from './choice.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
 
+// A fix for a finding sets only a few values. If it switches the backing store or adds replicas, it has in
+// effect answered a question of the wizard. Answering that question properly first also adapts related
+// settings, such as volumes and replicas.
+
+/** The stores and replica counts that a config results in. */
+type Topology = ReturnType<typeof deriveTopology>
+
+interface PreparedFix {
+  /** The config after the answers that the fix implies. */
+  readonly answeredConfig: Config
+  /** The part of the fix that is still to be applied. */
+  readonly remainingPatch: ConfigPatch
+}
+
+/** The answer "One node may fail". */
+const oneFailureAnswer = 'one'
+
 /**
- * If a fix changes the backing store of a new virtual cluster, answers the store question first, so that
- * volume and replicas are adapted too. A fix that replaces SQLite to allow several replicas, or that scales
- * both the control plane and etcd up from one pod, also answers "One node may fail". Returns the config after
- * those answers, and the part of the patch that is still to be applied.
+ * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. It does so
+ * only for a new virtual cluster that has at most one store turned on.
  */
-export function chooseStoreForFix(
+export function chooseStoreForFix(config: Config, patch: ConfigPatch, charts: LoadedCharts): PreparedFix {
+  const oldTopology = readTopology(config, charts)
+  // A change of the chart is left out, so that both topologies are for the same version.
+  const newTopology = readTopology(apply(config, { ...patch, chart: config.chart }), charts)
+  const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
+  const hasSeveralStores = oldTopology.enabledStores.length > 1 || newTopology.enabledStores.length > 1
+  if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
+
+  const hasHostCluster = resolveDeploymentMode(config) === null
+  if (hasHostCluster && replacesSqliteForReplicas(oldTopology, newTopology)) {
+    return { answeredConfig: replaceSqlite(config, newTopology.declaredStore, charts), remainingPatch: patch }
+  }
+  if (scalesUpControlPlaneAndEtcd(oldTopology, newTopology)) {
+    return {
+      answeredConfig: changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, charts),
+      remainingPatch: patch,
+    }
+  }
+  return answerStoreQuestion(config, patch, newTopology, charts)
+}
+
+function readTopology(config: Config, charts: LoadedCharts): Topology {
+  const { view } = buildFormState(config, charts)
+  return deriveTopology(view.effective, config.chart)
+}
+
+function replacesSqliteForReplicas(oldTopology: Topology, newTopology: Topology): boolean {
+  const replacesSqlite = oldTopology.declaredStore === 'sqlite' && newTopology.declaredStore !== 'sqlite'
+  return replacesSqlite && newTopology.controlPlaneReplicas > 1
+}
+
+function scalesUpControlPlaneAndEtcd(oldTopology: Topology, newTopology: Topology): boolean {
+  const scalesUpControlPlane = oldTopology.controlPlaneReplicas === 1 && newTopology.controlPlaneReplicas > 1
+  const scalesUpEtcd = oldTopology.etcdReplicas === 1 && newTopology.etcdReplicas > 1
+  return scalesUpControlPlane && scalesUpEtcd
+}
+
+/** Switches from SQLite to another store, and answers "One node may fail". */
+function replaceSqlite(config: Config, newStore: Store, charts: LoadedCharts): Config {
+  // SQLite with several replicas matches no answer about node failures, so start from the default of one
+  // replica.
+  const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
+  let newConfig = applyEditsToConfig(buildFormState(config, charts), [unsetReplicas])
+  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. Leaving that to it lets the
+  // user get SQLite back by taking the answer back.
+  if (newStore !== 'deployed-etcd')
+    newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, charts)
+  return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, charts)
+}
+
+/**
+ * Selects the store that the fix results in. A fix sizes etcd for one node failure, so its edit of the etcd
+ * replicas is dropped if the answer gives more members.
+ */
+function answerStoreQuestion(
   config: Config,
   patch: ConfigPatch,
+  newTopology: Topology,
   charts: LoadedCharts,
-): readonly [Config, ConfigPatch] {
-  const readTopology = (state: Config) =>
-    deriveTopology(buildFormState(state, charts).view.effective, state.chart)
-  // In a topology, `stores` lists all stores that are turned on, and `declared` is the one that the values
-  // ask for.
-  const before = readTopology(config)
-  const after = readTopology(apply(config, { ...patch, chart: config.chart }))
-  const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
-  if (!isNewCluster || before.enabledStores.length > 1 || after.enabledStores.length > 1)
-    return [config, patch]
-
-  const replacesSqliteForReplicas =
-    before.declaredStore === 'sqlite' && after.declaredStore !== 'sqlite' && after.controlPlaneReplicas > 1
-  const runsOnHostCluster = resolveDeploymentMode(config) === null
-  if (replacesSqliteForReplicas && runsOnHostCluster) {
-    const singleReplicaConfig = applyEditsToConfig(buildFormState(config, charts), [
-      buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined),
-    ])
-    // "One node may fail" selects deployed etcd itself, and remembers SQLite for switching back.
-    const baseConfig =
-      after.declaredStore === 'deployed-etcd'
-        ? singleReplicaConfig
-        : changeAnswer(singleReplicaConfig, backingStoreQuestion, after.declaredStore, charts)
-    return [changeAnswer(baseConfig, nodeFailuresQuestion, 'one', charts), patch]
-  }
-
-  const scalesUpBoth =
-    before.controlPlaneReplicas === 1 &&
-    after.controlPlaneReplicas > 1 &&
-    before.etcdReplicas === 1 &&
-    after.etcdReplicas > 1
-  if (scalesUpBoth) return [changeAnswer(config, nodeFailuresQuestion, 'one', charts), patch]
-
-  const configWithStore = changeAnswer(config, backingStoreQuestion, after.declaredStore, charts)
-  // A fix sizes etcd for one node failure. If the chosen store already has more members, do not scale it
-  // down.
+): PreparedFix {
+  const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, charts)
+  // `changeAnswer` returns the same object if the question already has that answer.
+  const hasStoreChanged = answeredConfig !== config
   const hasMoreMembers =
-    configWithStore !== config && readTopology(configWithStore).etcdReplicas > after.etcdReplicas
-  if (!hasMoreMembers) return [configWithStore, patch]
+    hasStoreChanged && readTopology(answeredConfig, charts).etcdReplicas > newTopology.etcdReplicas
+  if (!hasMoreMembers) return { answeredConfig, remainingPatch: patch }
   const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== getReplicasPath('etcd'))
-  return [configWithStore, { ...patch, edits }]
+  return { answeredConfig, remainingPatch: { ...patch, edits } }
 }

@@ -9,7 +9,7 @@ import {
   type JsonObject,
   toSetOrUnsetEdit,
 } from '../../../core/index.ts'
-import { findAccessMethod, buildAccessMethodEdits } from '../access/methods.ts'
+import { findAccessMethod } from '../access/methods.ts'
 import { readDistroId, distros } from '../../form/conditions.ts'
 import { distributionQuestion } from './distribution.ts'
 import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
@@ -17,6 +17,7 @@ import { regenerateStartingPoint } from '../start/follow.ts'
 import type { Question } from '../../actions/question-input.ts'
 import { listEarlierAnswers, rewriteSavedValues } from '../../actions/aside.ts'
 import type { Config } from '../../../core/config.ts'
+import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 
 // The question that changes the chart version or the distribution, and migrates the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`.
@@ -74,9 +75,9 @@ export const versionQuestion: Question = {
     const losesAccessMethod =
       config.cluster.previous === null &&
       method &&
-      findChartSetting(getCatalog(chart), method.enabledBy[0].split('.')) === null
+      findChartSetting(getCatalog(chart), method.enabledBy.path.split('.')) === null
     const configWithDistro = apply(config, {
-      edits: [...edits, ...(losesAccessMethod ? buildAccessMethodEdits(view, 'host') : [])],
+      edits: [...edits, ...(losesAccessMethod ? buildAccessMethodEdits(view, internalOnlyAccessAnswer) : [])],
     })
     const newConfig = regenerateStartingPoint(configWithDistro, { chart })
     if (chart === config.chart) return newConfig

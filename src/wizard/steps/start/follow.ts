@@ -22,7 +22,7 @@ import {
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { isSharedList, mergeChanges } from '../../set-ups/merge.ts'
-import { findAccessMethod, buildAccessMethodEdits } from '../access/methods.ts'
+import { findAccessMethod } from '../access/methods.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { availablePresetOptions } from './presets.ts'
 import { dataClaimPaths, isClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
@@ -30,6 +30,7 @@ import { parseStartValues } from './origin.ts'
 import { normaliseOldPresetValues } from './preset-values.ts'
 import { buildPresetInput, type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
+import { buildAccessMethodEdits } from '../access/access-question.ts'
 
 // Keeps the values in step with their starting point. A starting point, or preset, is a ready-made
 // configuration such as "Highly available". Its generated file is stored in `config.start.text`, so the
@@ -142,7 +143,7 @@ export function regenerateStartingPoint(
 
   // Apply the difference between the old and the new generated values to the user's values.
   return apply(patchedConfig, {
-    overrides: mergeChanges(config.overrides, mergeBase, values),
+    overrides: mergeChanges({ current: config.overrides, base: mergeBase, incoming: values }),
     text: updateFileText(config, text),
     start,
   })
@@ -216,7 +217,12 @@ export function withPreset(config: Config, presetId: string): Config {
     { ...start, presetId },
   )
   return apply(newConfig, {
-    overrides: mergeChanges(newConfig.overrides, {}, values, ({ path }) => isSharedList(path)),
+    overrides: mergeChanges({
+      current: newConfig.overrides,
+      base: {},
+      incoming: values,
+      mayOverwrite: ({ path }) => isSharedList(path),
+    }),
   })
 }
 
@@ -253,7 +259,12 @@ export function withTeamValues(
     .map(toSetOrUnsetEdit)
     .reduce(applyEditToValues, {})
   return apply(preparedConfig, {
-    overrides: mergeChanges(remainingUserValues, {}, values, () => true),
+    overrides: mergeChanges({
+      current: remainingUserValues,
+      base: {},
+      incoming: values,
+      mayOverwrite: () => true,
+    }),
     text,
     start: emptyStartingPoint,
   })
@@ -271,11 +282,11 @@ export function withPresetOption(config: Config, option: string, isTicked: boole
   )
   const mayOverwrite = ({ after }: PathChange): boolean => isTicked && after !== undefined
   return apply(newConfig, {
-    overrides: mergeChanges(
-      newConfig.overrides,
-      getBaseValues(config),
-      parseStartValues(newConfig.start.text),
+    overrides: mergeChanges({
+      current: newConfig.overrides,
+      base: getBaseValues(config),
+      incoming: parseStartValues(newConfig.start.text),
       mayOverwrite,
-    ),
+    }),
   })
 }

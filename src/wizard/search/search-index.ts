@@ -1,0 +1,195 @@
+import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
+import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
+import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
+import { computeSearchEntryWeight } from './entry-weight.ts'
+import { splitWords, toSingular } from './query.ts'
+import {
+  buildCatalogSearchEntries,
+  buildUserPathSearchEntries,
+  type Guide,
+  type LoadedLifetimes,
+  type SearchEntry,
+} from './search-entries.ts'
+import { listUpstreamTerms, synonyms } from './synonyms.ts'
+
+// Builds the full-text index of the settings with the library MiniSearch, and looks up words in it. An entry
+// of the index is a setting, a section, or a guide such as a chapter of the runbook. A "field" here is one of
+// the indexed texts of an entry, as in MiniSearch.
+
+export interface SearchIndex {
+  readonly docs: ReadonlyMap<string, SearchEntry>
+  readonly fullTextIndex: MiniSearch
+}
+
+/** An entry that contains words of the query. */
+export interface FullTextHit {
+  readonly entry: SearchEntry
+  readonly score: number
+  /** Every word of the query is in its path, title or synonyms, and not just in its help. */
+  readonly hasAllWordsInNames: boolean
+  /** A word of the query is in its last key or synonyms, so it is not found only through its parents. */
+  readonly matchesOwnKey: boolean
+}
+
+type GuideLister = () => readonly Guide[]
+
+/** The indexed fields, each with the factor for a match in it. */
+const boostsByField = {
+  lastKey: 4,
+  path: 1.5,
+  title: 4,
+  help: 0.5,
+  synonyms: 3,
+  formerPaths: 1.2,
+  documentationTerms: 0.5,
+}
+
+/** All other fields count as names of the entry. */
+const proseFields: ReadonlySet<string> = new Set(['help', 'documentationTerms'])
+
+/** A synonym for this very setting is a stronger match than its words elsewhere. */
+const exactSynonymBoost = 12
+
+/** Among entries that have only some words of the query, those with more of them in their names win. */
+const boostPerWordInNames = 3
+
+/** In words up to this length, a typo often yields a different word, so none is allowed. */
+const maxTypoFreeLength = 5
+
+/** Matches entries with any word of the query. Only the last word of a sentence may be unfinished. */
+const anyWordOptions: SearchOptions = {
+  combineWith: 'OR',
+  prefix: (_, index, words) => index === words.length - 1,
+}
+
+/** The paths that each renamed setting had before, separated by spaces. */
+const formerPathsByPath = new Map<string, string>()
+for (const { from: formerPath, to: path } of legacyKeyRenames) {
+  formerPathsByPath.set(path, `${formerPathsByPath.get(path) ?? ''} ${formerPath}`)
+}
+
+const listNoGuides: GuideLister = () => []
+
+/**
+ * A cache with two levels: for each function that lists guides, there is an indexer that runs once for each
+ * catalog.
+ */
+const getCachedIndexer = memoizePerObject((listGuides: GuideLister) =>
+  memoizePerObject((catalog: Catalog, lifetimes: LoadedLifetimes) =>
+    indexEntries(buildCatalogSearchEntries(catalog, lifetimes, listGuides())),
+  ),
+)
+
+/** Indexes the settings of all chart versions, as seen from one of them. The result is cached. */
+export function buildSearchIndex(
+  catalog: Catalog,
+  lifetimes: LoadedLifetimes,
+  listGuides = listNoGuides,
+): SearchIndex {
+  const indexCatalog = getCachedIndexer(listGuides)
+  return indexCatalog(catalog, lifetimes)
+}
+
+/** Indexes paths that only the user's values have. */
+export function buildUserPathIndex(
+  catalog: Catalog,
+  values: JsonObject,
+  chartIndex: SearchIndex,
+): SearchIndex {
+  return indexEntries(buildUserPathSearchEntries(catalog, values, chartIndex.docs))
+}
+
+/**
+ * Returns the entries that have every word of the query, best first. If no index has any, returns those that
+ * have some of the words.
+ */
+export function findFullTextHits(indexes: readonly SearchIndex[], query: string): readonly FullTextHit[] {
+  let hits = indexes.flatMap((index) => searchIndex(index, query, { requiresAllWords: true }))
+  if (hits.length === 0) {
+    hits = indexes.flatMap((index) => searchIndex(index, query, { requiresAllWords: false }))
+  }
+  return hits.toSorted((a, b) => b.score - a.score)
+}
+
+function indexEntries(entries: readonly SearchEntry[]): SearchIndex {
+  const entriesByPath = new Map(entries.map((entry) => [entry.pathText, entry]))
+  const fullTextIndex = new MiniSearch({
+    idField: 'pathText',
+    fields: Object.keys(boostsByField),
+    tokenize: splitFieldIntoTerms,
+    processTerm: (term) => toSingular(term.toLowerCase()),
+    searchOptions: {
+      tokenize: (query) => [...splitWords(query)],
+      combineWith: 'AND',
+      prefix: true,
+      fuzzy: (term) => (term.length > maxTypoFreeLength ? 1 : false),
+      boost: boostsByField,
+      // With `b: 0`, short titles do not rank higher than long ones.
+      bm25: { k: 1.2, b: 0, d: 0.5 },
+      boostDocument: (pathText) =>
+        computeSearchEntryWeight(entriesByPath.get(String(pathText)) as SearchEntry),
+    },
+  })
+  fullTextIndex.addAll(entries.map(toIndexedFields))
+  return { docs: entriesByPath, fullTextIndex }
+}
+
+function toIndexedFields({ pathText, path, title, help, guide }: SearchEntry): Record<string, string> {
+  return {
+    pathText,
+    lastKey: path.at(-1) ?? '',
+    path: path.join(' '),
+    title,
+    help,
+    synonyms: guide?.keywords ?? synonyms[pathText] ?? '',
+    formerPaths: formerPathsByPath.get(pathText) ?? '',
+    documentationTerms: listUpstreamTerms(`${title} ${help}`),
+  }
+}
+
+/** Keys are also indexed whole: `highAvailability` gives high, availability and highavailability. */
+function splitFieldIntoTerms(text: string, field?: string): string[] {
+  const holdsKeys = field === 'lastKey' || field === 'path'
+  const wholeKeys = holdsKeys ? text.toLowerCase().split(' ') : []
+  return [...splitWords(text), ...wholeKeys]
+}
+
+function searchIndex(
+  index: SearchIndex,
+  query: string,
+  { requiresAllWords }: { readonly requiresAllWords: boolean },
+): readonly FullTextHit[] {
+  const results = index.fullTextIndex.search(query, requiresAllWords ? {} : anyWordOptions)
+  return results.map((result) => {
+    const entry = index.docs.get(String(result.id)) as SearchEntry
+    const matchedWordCount = new Set(result.queryTerms).size
+    // One word of the query can match several terms of the index, because it may be unfinished or have a
+    // typo.
+    const wordsInNamesCount = Math.min(matchedWordCount, countTermsInNames(result))
+    const synonymBoost = isQueryAmongSynonyms(entry, query) ? exactSynonymBoost : 1
+    const nameBoost = requiresAllWords ? 1 : boostPerWordInNames ** wordsInNamesCount
+    const matchedFields = Object.values(result.match).flat()
+    return {
+      entry,
+      score: result.score * synonymBoost * nameBoost,
+      hasAllWordsInNames: requiresAllWords && wordsInNamesCount === matchedWordCount,
+      matchesOwnKey: matchedFields.includes('lastKey') || matchedFields.includes('synonyms'),
+    }
+  })
+}
+
+function isNameField(field: string): boolean {
+  return !proseFields.has(field)
+}
+
+function countTermsInNames({ match: fieldsByTerm }: SearchResult): number {
+  return Object.values(fieldsByTerm).filter((fields) => fields.some(isNameField)).length
+}
+
+/** Checks whether the synonyms of an entry contain the words of the query, complete and in the same order. */
+function isQueryAmongSynonyms({ pathText, guide }: SearchEntry, query: string): boolean {
+  if (query === '') return false
+  const synonymText = guide ? `${guide.title} ${guide.keywords}` : (synonyms[pathText] ?? '')
+  // The spaces around both texts keep the query from matching only a part of a word.
+  return ` ${synonymText.toLowerCase()} `.includes(` ${query.toLowerCase()} `)
+}

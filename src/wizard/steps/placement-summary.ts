@@ -1,0 +1,122 @@
+import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
+import type { Config } from '../../core/config.ts'
+import {
+  asMap,
+  type DerivedView,
+  deriveTopology,
+  type Json,
+  type JsonObject,
+  poolLabels,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { describeNodeSpread, workloadPaths } from '../form/components.ts'
+import { getDottedValue } from '../form/conditions.ts'
+import { toTextOrFallback } from '../form/words.ts'
+
+// Writes the short summary of the Scheduling step, which says on which nodes the pods of vCluster run.
+
+type MainComponent = 'controlPlane' | 'etcd'
+
+/** How the pods are spread across nodes. */
+interface Spread {
+  /** The spread of the control plane in translated words, such as "one per node if possible". */
+  readonly text: string
+  readonly isOnePerNode: boolean
+  readonly isUnrestricted: boolean
+  /** Whether etcd has pods of its own that are spread differently. */
+  readonly differsForEtcd: boolean
+  /** Whether CoreDNS pods may share a node, although those of the control plane do not. */
+  readonly mayDnsShareNode: boolean
+  readonly hasReplicatedComponent: boolean
+}
+
+/**
+ * Describes the node selectors as kubectl prints them, and how the pods are spread:
+ * `pool=infra, one per node`.
+ */
+export function summarisePodPlacement(view: DerivedView, config: Config): string {
+  const { hasEtcdStatefulSet } = deriveTopology(view.effective, config.chart)
+  const components: readonly MainComponent[] = hasEtcdStatefulSet
+    ? ['controlPlane', 'etcd']
+    : ['controlPlane']
+  const selectorTexts = listNodeSelectorTexts(view.effective, components)
+  const spread = analyseSpread(view, config, components)
+  if (selectorTexts.length === 0) return summariseSpread(spread, view)
+
+  const isSpreadUniform = !spread.differsForEtcd && !spread.mayDnsShareNode
+  const shouldMentionSpread = isSpreadUniform && !spread.isUnrestricted
+  const parts = shouldMentionSpread ? [...selectorTexts, spread.text] : selectorTexts
+  return parts.join(', ')
+}
+
+/** Describes each label in the node selectors of the components and of CoreDNS, without duplicates. */
+function listNodeSelectorTexts(
+  effective: JsonObject,
+  components: readonly MainComponent[],
+): readonly string[] {
+  const schedulingPaths = components.map((component) => `${workloadPaths[component]}.scheduling`)
+  const texts = new Set<string>()
+  for (const sectionPath of [...schedulingPaths, workloadPaths.coredns]) {
+    const nodeSelector = asMap(getDottedValue(effective, `${sectionPath}.nodeSelector`))
+    for (const [key, value] of Object.entries(nodeSelector)) {
+      texts.add(describeNodeLabel(key, value))
+    }
+  }
+  return [...texts]
+}
+
+function describeNodeLabel(key: string, value: Json): string {
+  const valueText = toTextOrFallback(value, '')
+  const isNodePoolLabel = poolLabels.includes(key)
+  if (!isNodePoolLabel) return `${key}=${valueText}`
+  return valueText === '' ? t`A node pool` : t`Pool ${valueText}`
+}
+
+function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
+  const maxPodsByComponent = countMaxPodsOnOneNode(view, config)
+  const onePerNodeText = t`one per node`
+  const describeComponent = (component: MainComponent): string => {
+    const maxPods = maxPodsByComponent.get(component)
+    const arePodsAlwaysApart = maxPods !== undefined && maxPods <= 1
+    return arePodsAlwaysApart ? onePerNodeText : describeNodeSpread(view.effective, component)
+  }
+  // `describeNodeSpread` returns only words, so the kinds of spread are told apart by their texts.
+  const text = describeComponent('controlPlane')
+  const isOnePerNode = text === onePerNodeText
+  const maxDnsPods = maxPodsByComponent.get('coredns') ?? 1
+  return {
+    text,
+    isOnePerNode,
+    isUnrestricted: text === t`any node`,
+    differsForEtcd: components.includes('etcd') && describeComponent('etcd') !== text,
+    mayDnsShareNode: isOnePerNode && maxDnsPods > 1,
+    hasReplicatedComponent: maxPodsByComponent.size > 0,
+  }
+}
+
+/**
+ * Returns, for each component with several pods, how many of them share a node in the worst placement. The
+ * map is empty if no manifests are rendered.
+ */
+function countMaxPodsOnOneNode(view: DerivedView, config: Config): ReadonlyMap<string, number> {
+  const { workloads = [], nodes = [] } = modelInstallation(config, view) ?? {}
+  const replicatedWorkloads = workloads.filter(({ replicaCount }) => replicaCount > 1)
+  return new Map(
+    replicatedWorkloads.map((workload) => [
+      workload.component,
+      packWorkloadTightly(workload, nodes).maxPodsOnOneNode,
+    ]),
+  )
+}
+
+function summariseSpread(spread: Spread, view: DerivedView): string {
+  if (spread.differsForEtcd) {
+    // Rules that keep replicas apart have no effect on single pods. Without manifests, the replica counts are
+    // unknown.
+    const hasOnlySinglePods = view.manifests.length > 0 && !spread.hasReplicatedComponent
+    return hasOnlySinglePods ? t`Any node` : t`Varies by component`
+  }
+  if (spread.mayDnsShareNode) return t`DNS may share a node`
+  if (spread.isOnePerNode) return t`One replica per node`
+  return spread.text.charAt(0).toUpperCase() + spread.text.slice(1)
+}
