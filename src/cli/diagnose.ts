@@ -5,8 +5,9 @@ import { diagnoseOptions, runDiagnosis } from './operations/diagnose.ts'
 import { defineOutputOption, teamOptions } from './options/common.ts'
 import { defineCommand } from './options/define-command.ts'
 import { toLogSafeJson } from './safe-text.ts'
-import { printConfig, loadTeamFile } from './team-file.ts'
+import { loadTeamFile } from './team-file.ts'
 import { UsageError } from './usage-error.ts'
+import { printConfig } from './team-options.ts'
 
 const usage = `Finds the cause of an error, and shows how to repair it without losing data.
 

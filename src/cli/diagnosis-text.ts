@@ -10,64 +10,44 @@ import { formatPath } from '../core/index.ts'
 import type { DiagnosisReport } from './diagnosis-report.ts'
 import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 
-// Prints the result of `diagnose` for people. There are three kinds of result: healthy, a known cause with
-// steps, and an unknown cause.
-//
-// A `finding` here is a symptom that was recognised in the text, and `means` is its explanation. Its
-// `answers` are the possible causes, of which the first is printed. `also` lists further symptoms, and
-// `never` the things that the user must not do.
+// Formats the result of `diagnose` for the terminal. The diagnosis has examined a text, such as a log, and
+// found that all is healthy, found a cause with steps to repair it, or remained inconclusive.
+
+type RepairStep = CauseAnswer['steps'][number]
 
 const maxStateLines = 12
 /** Aligns a command with the text of its numbered step. */
 const stepCommandIndent = 5
 
-const indent = (text: string, width = 2): string =>
-  text
-    .split('\n')
-    .map((line) => `${' '.repeat(width)}${line}\n`)
-    .join('')
+const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
 
-const formatList = (lines: readonly string[]): string =>
-  lines.map((line) => indent(toPrintableLine(line))).join('')
-
-/** Returns a titled paragraph, or nothing if there is no text. */
-const formatParagraph = (title: string, text: string): string => (text === '' ? '' : `\n${title}\n${text}`)
-
-const formatExcerpt = ({ excerpt }: SeenSymptom, { name }: DiagnosisReport): string =>
-  excerpt.text === '' ? '' : `\n  ${name}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
-
-const formatSeenLines = (seenLines: readonly SeenSymptom[], { name }: DiagnosisReport): string =>
-  formatList(seenLines.map(({ means, excerpt }) => `${name}:${excerpt.line}: ${means}`))
-
-/** Formats a diagnosis for the terminal. */
 export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
+  if (diagnosis.kind === 'healthy') return toLogSafeText(formatHealthy(diagnosis, report))
   if (diagnosis.kind === 'cause') return toLogSafeText(formatKnownCause(diagnosis, report))
-  return toLogSafeText(
-    diagnosis.kind === 'healthy' ? formatHealthy(diagnosis, report) : formatUnknownCause(diagnosis, report),
-  )
+  return toLogSafeText(formatInconclusive(diagnosis, report))
 }
 
-const formatHealthy = (
-  { proofSentences, harmlessSymptoms }: HealthyDiagnosis,
-  report: DiagnosisReport,
-): string =>
-  `Healthy, because:\n${formatList(proofSentences)}${formatParagraph('These lines are harmless:', formatSeenLines(harmlessSymptoms, report))}`
+function formatHealthy(diagnosis: HealthyDiagnosis, report: DiagnosisReport): string {
+  const proofs = formatList(diagnosis.proofSentences)
+  const harmlessLines = formatSymptoms(diagnosis.harmlessSymptoms, report)
+  return `Healthy, because:\n${proofs}${formatParagraph('These lines are harmless:', harmlessLines)}`
+}
 
-function formatKnownCause(
-  { recognizedMessage, state, also }: KnownCauseDiagnosis,
-  report: DiagnosisReport,
-): string {
-  const [answer] = recognizedMessage.answers
-  const isConfirmed = answer.isShown
-  const certainty = isConfirmed ? 'Cause' : 'Probably'
+/** Explains the recognised message, and says how to confirm and repair its most likely cause. */
+function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): string {
+  const { recognizedMessage, also: otherSymptoms } = diagnosis
+  const { means: explanation, answers: possibleCauses } = recognizedMessage
+  const [cause] = possibleCauses
   return [
-    `${toPrintableLine(recognizedMessage.means)}\n${formatExcerpt(recognizedMessage, report)}`,
-    answer.title === recognizedMessage.means ? '' : `\n${certainty}: ${toPrintableLine(answer.title)}\n`,
-    ...answer.notes.map((note) => `${toPrintableLine(note)}\n`),
-    formatParagraph('State:', formatList(state.slice(0, maxStateLines))),
-    formatAnswer(answer, report),
-    formatParagraph('Also seen:', formatSeenLines(also, report)),
+    `${toPrintableLine(explanation)}\n${formatExcerpt(recognizedMessage, report)}`,
+    cause.title === explanation ? '' : formatCauseTitle(cause),
+    ...cause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
+    formatClusterState(diagnosis.state),
+    formatSettingAndConfirmation(cause, report),
+    formatWarnings(cause),
+    formatSteps(cause.steps),
+    formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
   ].join('')
 }
 
@@ -75,82 +55,150 @@ function formatKnownCause(
  * Reports what the text shows, and the command that tells more. It deliberately suggests no cause and no
  * repair.
  */
-function formatUnknownCause(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  const { recognizedMessage, message, setting, reason, next: nextCommand, choices, state, also } = diagnosis
-  const answer = recognizedMessage?.answers[0]
-  const origin = message && message.from !== null ? `  From: ${message.from}\n` : ''
+function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
+  const { isResolved: isFailureOver, reason: whyNothingIsProven, setting } = diagnosis
+  const { next: nextCommand, choices: suggestedSymptoms, also: otherSymptoms } = diagnosis
+  const likeliestCause = diagnosis.recognizedMessage?.answers[0]
   return [
-    diagnosis.isResolved ? '' : 'The cause is not known yet.\n',
-    recognizedMessage
-      ? `${formatExcerpt(recognizedMessage, report)}  This only shows: ${toPrintableLine(recognizedMessage.means)}\n`
-      : '',
-    formatList(answer?.notes ?? []),
-    message ? `\n  ${report.name}:${message.line}: ${toPrintableLine(message.text)}\n${origin}` : '',
-    reason === null ? '' : `${reason}\n`,
-    setting ? formatSetting('Setting:', setting, null, report) : '',
-    formatParagraph('State:', formatList(state.slice(0, maxStateLines))),
+    isFailureOver ? '' : 'The cause is not known yet.\n',
+    formatRecognizedMessage(diagnosis, report),
+    formatList(likeliestCause?.notes ?? []),
+    formatUnrecognizedMessage(diagnosis, report),
+    whyNothingIsProven === null ? '' : `${whyNothingIsProven}\n`,
+    setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
+    formatClusterState(diagnosis.state),
     formatParagraph('Run this, and diagnose its output together with this text:', indent(nextCommand)),
-    formatParagraph('Or is it one of these?', formatList(choices.map(({ title }) => title))),
-    formatParagraph('Warning:', formatList(answer?.never ?? [])),
-    formatParagraph('Also seen:', formatSeenLines(also, report)),
+    formatParagraph('Or is it one of these?', formatList(suggestedSymptoms.map(({ title }) => title))),
+    likeliestCause ? formatWarnings(likeliestCause) : '',
+    formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
   ].join('')
+}
+
+/** Quotes a known message that only follows from the real fault, such as a crash loop. */
+function formatRecognizedMessage(
+  { recognizedMessage }: InconclusiveDiagnosis,
+  report: DiagnosisReport,
+): string {
+  if (!recognizedMessage) return ''
+  const explanation = toPrintableLine(recognizedMessage.means)
+  return `${formatExcerpt(recognizedMessage, report)}  This only shows: ${explanation}\n`
+}
+
+function formatUnrecognizedMessage({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
+  if (!message) return ''
+  const programName = message.from
+  const programLine = programName === null ? '' : `  From: ${programName}\n`
+  return `\n  ${report.name}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
+}
+
+function formatCauseTitle({ title, isShown: isConfirmed }: CauseAnswer): string {
+  const certainty = isConfirmed ? 'Cause' : 'Probably'
+  return `\n${certainty}: ${toPrintableLine(title)}\n`
 }
 
 /**
- * Formats the setting behind a cause, the command that confirms it, the warnings, and the steps of the
- * repair.
+ * Formats the setting behind a cause, and the command that confirms the cause. A cause may have a condition,
+ * such as "Only if this belongs to a virtual cluster: …", which is printed above the parts that it limits.
  */
-function formatAnswer(answer: CauseAnswer, report: DiagnosisReport): string {
-  const { isAssumed, condition, setting, rule, check, never, steps } = answer
-  const conditionText = condition ? `\n${toPrintableLine(condition.text)}\n` : ''
-  const settingTitle = isAssumed && !condition ? 'Setting of a virtual cluster:' : 'Setting:'
-  const settingParagraph = setting ? formatSetting(settingTitle, setting, rule, report) : ''
-  const expected = check.expected === null ? '' : indent(`Expected: ${toPrintableLine(check.expected)}`)
-  const confirmation = formatParagraph('To confirm, run:', `${indent(check.command)}${expected}`)
-  return [
-    // The command that confirms the cause comes first if the condition does not apply to it.
-    ...(condition && !condition.includesCheck
-      ? [confirmation, conditionText, settingParagraph]
-      : [conditionText, settingParagraph, confirmation]),
-    formatParagraph('Warning:', formatList(never)),
-    formatParagraph(
-      steps.some(({ changes }) => changes) ? 'Steps, only if that confirms the cause:' : 'Steps:',
-      steps.map(formatStep).join(''),
-    ),
-  ].join('')
+function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisReport): string {
+  const { condition } = cause
+  const settingParagraph = formatCauseSetting(cause, report)
+  const confirmation = formatConfirmation(cause.check)
+  if (!condition) return settingParagraph + confirmation
+
+  const conditionLine = `\n${toPrintableLine(condition.text)}\n`
+  const isConfirmationConditional = condition.includesCheck
+  if (isConfirmationConditional) return conditionLine + settingParagraph + confirmation
+  return confirmation + conditionLine + settingParagraph
 }
 
-function formatStep(
-  { text, commands, runbook, changes }: CauseAnswer['steps'][number],
-  index: number,
-): string {
-  const hint =
-    runbook === undefined || commands.length > 0
-      ? ''
-      : ` (section "${runbookTitles[runbook]}" of the runbook)`
-  const marker = changes ? '[changes the cluster] ' : ''
-  const commandLines = commands.map((command) => indent(command, stepCommandIndent)).join('')
-  return `  ${index + 1}. ${marker}${toPrintableLine(text)}${hint}\n${commandLines}`
+function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
+  const { setting, rule: ruleId, isAssumed: isVirtualClusterAssumed, condition } = cause
+  if (!setting) return ''
+  // If the text may be about something other than a virtual cluster, either the condition or the title says
+  // so.
+  const shouldStateAssumption = isVirtualClusterAssumed && !condition
+  const title = shouldStateAssumption ? 'Setting of a virtual cluster:' : 'Setting:'
+  return formatParagraph(title, formatSetting({ setting, ruleId }, report))
 }
 
-const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
-
+/**
+ * Formats a setting with its value and position in the user's values file, and what `lint` reports about it.
+ * `ruleId` selects the lint rule whose fix is named.
+ */
 function formatSetting(
-  title: string,
-  setting: SettingAtFault,
-  rule: string | null,
+  { setting, ruleId }: { readonly setting: SettingAtFault; readonly ruleId: string | null },
   report: DiagnosisReport,
 ): string {
-  const { path, value, versions } = setting
-  const { place, findings, fix } = report.describeSetting(setting, rule)
-  const notes = [place, versions].filter((note) => note !== null)
-  const assignment = `${formatPath(path)}${value === null ? '' : `: ${toPrintableLine(value)}`}`
-  return formatParagraph(
-    title,
-    formatList([
-      `${assignment}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`,
-      ...findings.map((findingTitle) => `Found by "lint": ${findingTitle}`),
-      ...(fix === null ? [] : [`Fix of "lint": ${fix}`]),
-    ]),
+  const { path, value, versions: chartVersionsRemark } = setting
+  const settingInFile = report.describeSetting(setting, ruleId)
+  const remarks = [settingInFile.place, chartVersionsRemark].filter((remark) => remark !== null)
+  const valueSuffix = value === null ? '' : `: ${toPrintableLine(value)}`
+  const remarksSuffix = remarks.length > 0 ? ` (${remarks.join('; ')})` : ''
+
+  const lines = [formatPath(path) + valueSuffix + remarksSuffix]
+  for (const findingTitle of settingInFile.findings) lines.push(`Found by "lint": ${findingTitle}`)
+  if (settingInFile.fix !== null) lines.push(`Fix of "lint": ${settingInFile.fix}`)
+  return formatList(lines)
+}
+
+function formatConfirmation({ command, expected: expectedOutput }: CauseAnswer['check']): string {
+  const expectation = expectedOutput === null ? '' : indent(`Expected: ${toPrintableLine(expectedOutput)}`)
+  return formatParagraph('To confirm, run:', indent(command) + expectation)
+}
+
+function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
+  return formatParagraph('Warning:', formatList(dangerousActions))
+}
+
+function formatSteps(steps: readonly RepairStep[]): string {
+  const isClusterChanged = steps.some((step) => step.changes)
+  const title = isClusterChanged ? 'Steps, only if that confirms the cause:' : 'Steps:'
+  return formatParagraph(title, steps.map(formatStep).join(''))
+}
+
+function formatStep(step: RepairStep, index: number): string {
+  const { text, commands, runbook: runbookSection, changes: isClusterChanged } = step
+  const shouldReferToRunbook = runbookSection !== undefined && commands.length === 0
+  const runbookHint = shouldReferToRunbook
+    ? ` (section "${runbookTitles[runbookSection]}" of the runbook)`
+    : ''
+  const marker = isClusterChanged ? '[changes the cluster] ' : ''
+  const commandLines = commands.map((command) => indent(command, stepCommandIndent)).join('')
+  return `  ${index + 1}. ${marker}${toPrintableLine(text)}${runbookHint}\n${commandLines}`
+}
+
+function formatClusterState(stateLines: readonly string[]): string {
+  return formatParagraph('State:', formatList(stateLines.slice(0, maxStateLines)))
+}
+
+/** Quotes the line of the input in which a symptom was seen. */
+function formatExcerpt({ excerpt }: SeenSymptom, report: DiagnosisReport): string {
+  if (excerpt.text === '') return ''
+  return `\n  ${report.name}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
+}
+
+/** Lists symptoms as `FILE:LINE: EXPLANATION`. */
+function formatSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
+  const lines = symptoms.map(
+    ({ means: explanation, excerpt }) => `${report.name}:${excerpt.line}: ${explanation}`,
   )
+  return formatList(lines)
+}
+
+/** Returns a titled paragraph, or nothing if there is no text. */
+function formatParagraph(title: string, text: string): string {
+  return text === '' ? '' : `\n${title}\n${text}`
+}
+
+function formatList(lines: readonly string[]): string {
+  return lines.map((line) => indent(toPrintableLine(line))).join('')
+}
+
+/** Indents each line, and ends it with a line break. */
+function indent(text: string, width = 2): string {
+  return text
+    .split('\n')
+    .map((line) => `${' '.repeat(width)}${line}\n`)
+    .join('')
 }

@@ -5,6 +5,12 @@ import { fileRuleIds, unusedAcceptRuleId, getUnusedAcceptTexts } from '../core/c
 // The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
 // command line has.
 
+/** The part of a rule that documents it. */
+export type DocumentedRule = Pick<
+  Rule,
+  'id' | 'severity' | 'versions' | 'title' | 'why' | 'docs' | 'examples'
+>
+
 const fileRuleDefaults = {
   docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
   examples: { bad: [], good: [] },
@@ -43,6 +49,7 @@ export const fileRules = {
     title: 'Several virtual clusters in one namespace',
     why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
   },
+  /** Reports a comment or an entry of the team's file that accepts a finding that does not occur. */
   unused: {
     ...fileRuleDefaults,
     docs: [],
@@ -52,29 +59,22 @@ export const fileRules = {
   },
 } as const satisfies Readonly<Record<string, DocumentedRule>>
 
+/** All rules that `lint` may report, sorted by ID. */
+export const documentedRules: readonly DocumentedRule[] = [...rules, ...Object.values(fileRules)].toSorted(
+  (a, b) => (a.id < b.id ? -1 : 1),
+)
+
 /** Returns the fields that every finding copies from its rule. */
 export const getRuleFields = ({ id, title, why, docs }: DocumentedRule) => ({ rule: id, title, why, docs })
 
 /** Describes the chart versions that a rule applies to: `all`, or a range such as `0.26 to 0.36`. */
 export function describeRuleVersions({ from, to }: Rule['versions'] = {}): string {
   if (from === undefined && to === undefined) return 'all'
-  // `minors` is sorted with the newest version first.
-  const first = from ?? chartMinorsNewestFirst.at(-1) ?? ''
-  const last = to ?? chartMinorsNewestFirst[0] ?? ''
-  return first === last ? first : `${first} to ${last}`
+  const firstMinor = from ?? chartMinorsNewestFirst.at(-1) ?? ''
+  const lastMinor = to ?? chartMinorsNewestFirst[0] ?? ''
+  return firstMinor === lastMinor ? firstMinor : `${firstMinor} to ${lastMinor}`
 }
 
 /** Says where the manual describes a rule. It is not a URL, because the project can be hosted anywhere. */
 export const formatManualReference = (id: string): string =>
   `docs/rules.md#${id} in the vCluster Wizard repository`
-
-/** The documentation of a rule. */
-export type DocumentedRule = Pick<
-  Rule,
-  'id' | 'severity' | 'versions' | 'title' | 'why' | 'docs' | 'examples'
->
-
-/** All rules that `lint` may report, by ID. */
-export const documentedRules: readonly DocumentedRule[] = [...rules, ...Object.values(fileRules)].toSorted(
-  (a, b) => (a.id < b.id ? -1 : 1),
-)

@@ -16,12 +16,14 @@ A single word with hyphens is the ID of a rule. The command "rules" lists the ID
 
 Exit codes: 0 success, 2 usage error, unknown rule or setting, or no result.`
 
+const defaultChartMinor = defaultConfig.chart
+
 const options = {
   chart: {
     type: 'string',
     argument: 'VERSION',
     help: 'chart version of the settings',
-    default: defaultConfig.chart,
+    default: defaultChartMinor,
   },
 } as const satisfies OptionTable
 
@@ -31,8 +33,8 @@ export const explain = defineCommand({
   options,
   details,
   allowPositionals: true,
-  run: async ({ chart }, io, words) => {
-    await io.out(await explainTopic(words, chart))
+  run: async ({ chart: chartVersion }, io, words) => {
+    await io.out(await explainTopic(words, chartVersion))
     return 0
   },
 })

@@ -8,54 +8,18 @@ import { readPathOrText, getInputName } from './read-input.ts'
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.
 
+/**
+ * Takes the files of `--cluster`, and the values files of the same command, because only one of them can be
+ * standard input (`-`).
+ */
+export type HostFactsLoader = (
+  factFiles: readonly PathOrText[] | undefined,
+  valuesFiles?: readonly PathOrText[],
+) => Promise<HostFacts | null>
+
 /** What to do if kubectl was connected to a virtual cluster. */
 export const virtualClusterAdvice =
   'These are the nodes of a virtual cluster, not those of its host. Run "vcluster disconnect", then read the facts again.'
-
-/** Checks whether any kind of fact was found. */
-export const hasFacts = (facts: HostFacts): boolean => Object.values(facts).some((fact) => fact !== null)
-
-/** Parses the output of kubectl. @throws UsageError if it is too long */
-export function parseHostFacts(name: string, text: string): HostFacts {
-  const result = readHost(text)
-  if (!result.ok) throw new UsageError(`${name}: ${result.message}`)
-  return result.facts
-}
-
-/**
- * Reads the facts from several files. If two list the same kind of object, the later one wins. @throws
- * UsageError if a file cannot be read
- */
-export async function readHostFactFiles(io: ReadingIo, files: readonly PathOrText[]): Promise<HostFacts> {
-  let facts: HostFacts | null = null
-  for (const file of files) {
-    const { name, text, encoding } = await readPathOrText(io, file)
-    if (encoding === null) throw new UsageError(`${name} is not a text file`)
-    const fileFacts = parseHostFacts(name, text)
-    facts = facts ? mergeHostFacts(facts, fileFacts) : fileFacts
-  }
-  // Without files, parsing an empty text gives facts in which nothing is known.
-  return facts ?? parseHostFacts('', '')
-}
-
-/**
- * Returns a cached `openHostFacts`, so that files that several configurations share are read and summarised
- * only once.
- */
-export function createHostFactsLoader(
-  io: ReadingIo,
-): (
-  files: readonly PathOrText[] | undefined,
-  valuesFiles?: readonly PathOrText[],
-) => Promise<HostFacts | null> {
-  const cache = new Map<string, Promise<HostFacts | null>>()
-  return (files, valuesFiles) => {
-    const key = JSON.stringify(files)
-    const facts = cache.get(key) ?? openHostFacts(io, files, valuesFiles)
-    cache.set(key, facts)
-    return facts
-  }
-}
 
 /**
  * Reads the facts for `--cluster`, and prints a summary on standard error. Returns null without the option,
@@ -64,18 +28,76 @@ export function createHostFactsLoader(
  */
 export async function openHostFacts(
   io: ReadingIo,
-  files: readonly PathOrText[] | undefined,
+  factFiles: readonly PathOrText[] | undefined,
   valuesFiles: readonly PathOrText[] = [],
 ): Promise<HostFacts | null> {
-  if (!files) return null
-  if (files.includes('-') && valuesFiles.includes('-'))
+  if (!factFiles) return null
+  const isStandardInputUsedTwice = factFiles.includes('-') && valuesFiles.includes('-')
+  if (isStandardInputUsedTwice) {
     throw new UsageError('standard input can be the facts or the values file, not both')
-  const facts = await readHostFactFiles(io, files)
-  if (!hasFacts(facts))
+  }
+  const facts = await readHostFactFiles(io, factFiles)
+  const fileNames = factFiles.map(getInputName).join(', ')
+  if (!hasFacts(facts)) {
     throw new UsageError(
-      `no output of kubectl in ${files.map(getInputName).join(', ')}; "vcluster-wizard cluster" prints the commands to run`,
+      `no output of kubectl in ${fileNames}; "vcluster-wizard cluster" prints the commands to run`,
     )
+  }
   const summary = facts.isVirtual ? `${virtualClusterAdvice} The facts are not used.` : summarizeFacts(facts)
-  if (summary !== '') io.err(`${files.map(getInputName).join(', ')}: ${summary}\n`)
+  if (summary !== '') io.err(`${fileNames}: ${summary}\n`)
   return facts.isVirtual ? null : facts
+}
+
+/**
+ * Adds a cache to the function above, so that files that several configurations share are read and summarised
+ * only once.
+ */
+export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
+  const cache = new Map<string, Promise<HostFacts | null>>()
+  return (factFiles, valuesFiles) => {
+    const key = JSON.stringify(factFiles)
+    const facts = cache.get(key) ?? openHostFacts(io, factFiles, valuesFiles)
+    cache.set(key, facts)
+    return facts
+  }
+}
+
+/**
+ * Reads the facts from several files. If two list the same kind of object, the later one wins.
+ * @throws UsageError if a file cannot be read
+ */
+export async function readHostFactFiles(io: ReadingIo, files: readonly PathOrText[]): Promise<HostFacts> {
+  let facts: HostFacts | null = null
+  for (const file of files) {
+    const { name, text, encoding } = await readPathOrText(io, file)
+    if (encoding === null) throw new UsageError(`${name} is not a text file`)
+    const fileFacts = parseHostFacts({ sourceName: name, text })
+    facts = facts ? mergeHostFacts(facts, fileFacts) : fileFacts
+  }
+  return facts ?? createEmptyFacts()
+}
+
+/**
+ * Parses the output of kubectl.
+ * @throws UsageError, which starts with `sourceName`, if the text is too long
+ */
+export function parseHostFacts({
+  sourceName,
+  text,
+}: {
+  readonly sourceName: string
+  readonly text: string
+}): HostFacts {
+  const parseResult = readHost(text)
+  if (!parseResult.ok) throw new UsageError(`${sourceName}: ${parseResult.message}`)
+  return parseResult.facts
+}
+
+/** Checks whether any kind of fact was found. */
+export function hasFacts(facts: HostFacts): boolean {
+  return Object.values(facts).some((fact) => fact !== null)
+}
+
+function createEmptyFacts(): HostFacts {
+  return parseHostFacts({ sourceName: '', text: '' })
 }

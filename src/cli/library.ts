@@ -9,98 +9,125 @@ import { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
 import type { NamedText } from './read-input.ts'
 
+// The public functions of the npm package, which `api.d.ts` declares and documents. Each one does the work of
+// the command with the same name, and loads that code on first use. They have no file access, so their
+// arguments are passed on as files in memory.
+
+/** The objects keep their secrets, as in the output of `helm template`. */
+export const render: typeof Api.render = (values, options) =>
+  runWithRedactedErrors(async (secrets) => {
+    const { renderObjects, explainedRenderOptions } = await import('./operations/render.ts')
+    // Rendering has no option for the team's file.
+    const renderOptions = checkOptions(explainedRenderOptions, options ?? {})
+    const result = await renderObjects({ ...renderOptions, file: toValuesFiles(values) }, { secrets })
+    return result.ok ? { ok: true, ...copyJson(result.output) } : toRejection(result, secrets)
+  })
+
+export const lint: typeof Api.lint = (values, options) =>
+  runWithRedactedErrors(async (secrets) => {
+    const { formatLintJson, runLint } = await import('./operations/lint.ts')
+    const { lintOptions } = await import('./lint/options.ts')
+    const input = { ...toOptionsWithTeamFile(lintOptions, options), file: toValuesFiles(values) }
+    const redactedFindings = formatLintJson(await runLint(input, { secrets }))
+    return copyJson(redactedFindings)
+  })
+
+export const plan: typeof Api.plan = (from, to, options) =>
+  runWithRedactedErrors(async (secrets) => {
+    const { planChange } = await import('./operations/plan.ts')
+    const { planOptions } = await import('./plan/options.ts')
+    const { rejectChartPath } = await import('./charts.ts')
+    // The command `plan` also takes the path of a chart, but the library can only use a built-in version.
+    rejectChartPath(options?.chart)
+    const valuesFiles = { from: [toMemoryFile('from', from)], to: [toMemoryFile('to', to)] }
+    const input = { ...toOptionsWithTeamFile(planOptions, options), ...valuesFiles }
+    const result = await planChange(input, { secrets })
+    return result.ok
+      ? { ok: true, ...copyWithoutSecrets(result.report, secrets) }
+      : toRejection(result, secrets)
+  })
+
+export const whatif: typeof Api.whatif = (values, options) =>
+  runWithRedactedErrors(async (secrets) => {
+    const { simulateFailure } = await import('./operations/whatif.ts')
+    const { whatifOptions } = await import('./whatif/options.ts')
+    const input = { ...toOptionsWithTeamFile(whatifOptions, options), file: toValuesFiles(values) }
+    const result = await simulateFailure(input, { secrets })
+    // The test of `kind` only narrows the type: that kind of result needs a call without a values file.
+    if (!result.ok || result.kind === 'running') return toRejection(result, secrets)
+    return { ok: true, ...copyWithoutSecrets(result.report, secrets) }
+  })
+
+export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {}) =>
+  runWithRedactedErrors(async (secrets) => {
+    const { diagnoseOptions, runDiagnosis } = await import('./operations/diagnose.ts')
+    const { formatDiagnosisJson } = await import('./diagnosis-report.ts')
+    const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
+    const input = {
+      ...toOptionsWithTeamFile(diagnoseOptions, options),
+      file: valuesFiles,
+      text: toMemoryFile('text', text),
+    }
+    const report = await runDiagnosis(input, { secrets })
+    return copyWithoutSecrets(formatDiagnosisJson(report), secrets)
+  })
+
 /**
- * The public functions of the npm package. Each loads the operation behind its CLI command on first use, and
- * calls it with texts and without file access. `api.d.ts` declares them, and is published unchanged.
+ * Runs an operation, which collects the secrets of its inputs in `secrets`. A `UsageError` is rethrown as an
+ * `Error` of one line, without those secrets.
  */
-
-const toTextInput = (name: string, values: Api.Values = ''): NamedText =>
-  createTextInput(name, typeof values === 'string' ? values : JSON.stringify(values))
-
-/** Validates the options at run time, because JavaScript callers may pass anything. @throws UsageError */
-const readOptions = <Table extends OptionTable>(
-  table: Table,
-  { team, ...options }: Api.WithTeam & object = {},
-) => ({
-  ...checkOptions(table, options),
-  config: team === undefined ? undefined : toTextInput('team', team),
-})
-
-/**
- * Runs `call` with a collector for the secrets in its inputs. Rethrows a `UsageError` as a one-line `Error`
- * with those redacted.
- */
-async function withSecrets<Result>(call: (secrets: KnownSecrets) => Promise<Result>): Promise<Result> {
+async function runWithRedactedErrors<Result>(
+  operation: (secrets: KnownSecrets) => Promise<Result>,
+): Promise<Result> {
   const secrets = new KnownSecrets()
   try {
-    return await call(secrets)
+    return await operation(secrets)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
+    const [firstLine] = toLogSafeText(secrets.hide(error.message)).split('\n')
     // oxlint-disable-next-line preserve-caught-error -- the cause may quote a secret
-    throw new Error(toLogSafeText(secrets.hide(error.message)).split('\n')[0])
+    throw new Error(firstLine)
   }
+}
+
+/**
+ * Converts the options of a library call to those of the command, where `team` is the file that `--config`
+ * names. They are validated at run time, because JavaScript callers may pass anything.
+ * @throws UsageError
+ */
+function toOptionsWithTeamFile<Table extends OptionTable>(
+  table: Table,
+  { team, ...options }: Api.WithTeam & object = {},
+) {
+  return {
+    ...checkOptions(table, options),
+    config: team === undefined ? undefined : toMemoryFile('team', team),
+  }
+}
+
+/** Builds the value of `--file`, which is a list because the command line can repeat that option. */
+function toValuesFiles(values: Api.Values | undefined): readonly NamedText[] {
+  return [toMemoryFile('values', values)]
+}
+
+function toMemoryFile(name: string, content: Api.Values = ''): NamedText {
+  return createTextInput(name, typeof content === 'string' ? content : JSON.stringify(content))
+}
+
+/** The message of a rejection is what the command would have printed on standard error. */
+function toRejection({ notes: errorLines }: WithNotes, secrets: KnownSecrets): Api.Rejected {
+  const redactedMessage = secrets.hide(errorLines.join(''))
+  return { ok: false, message: toLogSafeText(redactedMessage).trimEnd() }
+}
+
+function copyWithoutSecrets<Data>(data: Data, secrets: KnownSecrets): Data {
+  return secrets.hideInJson(copyJson(data) as Json) as Data
 }
 
 /**
  * Copies a result, without its undefined fields. Results share objects with the loaded charts, which callers
  * must not change.
  */
-const copyJson = <Data>(data: Data): Data => JSON.parse(JSON.stringify(data)) as Data
-
-const redactResult = <Data>(data: Data, secrets: KnownSecrets): Data =>
-  secrets.hideInJson(copyJson(data) as Json) as Data
-
-const toRejection = ({ notes }: WithNotes, secrets: KnownSecrets): Api.Rejected => ({
-  ok: false,
-  message: toLogSafeText(secrets.hide(notes.join(''))).trimEnd(),
-})
-
-export const render: typeof Api.render = (values, options) =>
-  withSecrets(async (secrets) => {
-    const { renderObjects, explainedRenderOptions } = await import('./operations/render.ts')
-    const input = {
-      ...checkOptions(explainedRenderOptions, options ?? {}),
-      file: [toTextInput('values', values)],
-    }
-    const result = await renderObjects(input, { secrets })
-    return result.ok ? { ok: true, ...copyJson(result.output) } : toRejection(result, secrets)
-  })
-
-export const lint: typeof Api.lint = (values, options) =>
-  withSecrets(async (secrets) => {
-    const { formatLintJson, runLint } = await import('./operations/lint.ts')
-    const { lintOptions } = await import('./lint/options.ts')
-    const input = { ...readOptions(lintOptions, options), file: [toTextInput('values', values)] }
-    return copyJson(formatLintJson(await runLint(input, { secrets })))
-  })
-
-export const plan: typeof Api.plan = (from, to, options) =>
-  withSecrets(async (secrets) => {
-    const { planChange } = await import('./operations/plan.ts')
-    const { planOptions } = await import('./plan/options.ts')
-    const { rejectChartPath } = await import('./charts.ts')
-    rejectChartPath(options?.chart)
-    const sides = { from: [toTextInput('from', from)], to: [toTextInput('to', to)] }
-    const result = await planChange({ ...readOptions(planOptions, options), ...sides }, { secrets })
-    return result.ok ? { ok: true, ...redactResult(result.report, secrets) } : toRejection(result, secrets)
-  })
-
-export const whatif: typeof Api.whatif = (values, options) =>
-  withSecrets(async (secrets) => {
-    const { simulateFailure } = await import('./operations/whatif.ts')
-    const { whatifOptions } = await import('./whatif/options.ts')
-    const input = { ...readOptions(whatifOptions, options), file: [toTextInput('values', values)] }
-    const result = await simulateFailure(input, { secrets })
-    // `running` cannot occur here: it is returned only if no values are given.
-    if (!result.ok || result.kind === 'running') return toRejection(result, secrets)
-    return { ok: true, ...redactResult(result.report, secrets) }
-  })
-
-export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {}) =>
-  withSecrets(async (secrets) => {
-    const { diagnoseOptions, runDiagnosis } = await import('./operations/diagnose.ts')
-    const { formatDiagnosisJson } = await import('./diagnosis-report.ts')
-    const file = values === undefined ? undefined : [toTextInput('values', values)]
-    const input = { ...readOptions(diagnoseOptions, options), file, text: toTextInput('text', text) }
-    return redactResult(formatDiagnosisJson(await runDiagnosis(input, { secrets })), secrets)
-  })
+function copyJson<Data>(data: Data): Data {
+  return JSON.parse(JSON.stringify(data)) as Data
+}

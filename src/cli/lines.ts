@@ -10,65 +10,92 @@ import { type RequestSchema, parseWithSchema } from '../core/text/requests/field
 import { toLogSafeJson } from './safe-text.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 
-// The part of `--batch` that all commands share: it parses and validates each line, and turns any problem
-// into an answer with an error.
+// The part of `--batch` that all commands share. Each line of the input is a request in JSON, and gets one
+// line of JSON as its answer: the result of the command, or an error.
 
-/**
- * `yaml`: the line is not JSON. `schema`: a field is missing or has the wrong type. `fault`: internal error.
- */
+/** Why a line has no result. The kinds are published in the answers, so they cannot be renamed. */
 export interface LineProblem {
-  readonly kind: 'yaml' | 'schema' | 'fault'
+  readonly kind:
+    | 'yaml' // The line cannot be parsed. Values that are not valid YAML get the same kind.
+    | 'schema' // A field is missing or has the wrong type.
+    | 'fault' // The command has thrown an internal error.
   readonly message: string
-  /** The field, if one is wrong. */
+  /** The path of the invalid field in the request, if there is one. */
   readonly path?: Path
 }
 
-/** How a command answers its lines. */
-interface LineJob<Request> {
+/** How a command answers its requests. */
+interface BatchHandler<Request> {
   readonly type: RequestSchema<Request>
   readonly answer: (request: Request) => object | Promise<object>
-  /** The error in the answer; by default without the path. */
-  readonly formatProblem?: (problem: LineProblem) => object
+  /**
+   * Builds the field `error` of an answer. Without this function, that field has only the kind and the
+   * message.
+   */
+  readonly formatProblem?: (error: LineProblem) => object
 }
 
+type ParsedLine =
+  | { readonly ok: true; readonly fields: JsonObject }
+  | { readonly ok: false; readonly error: LineProblem }
+
 /** Answers each line with one line of JSON, in order. An invalid line only affects its own answer. */
-export async function answerEach<Request>(lines: readonly string[], job: LineJob<Request>): Promise<string> {
+export async function answerEach<Request>(
+  lines: readonly string[],
+  handler: BatchHandler<Request>,
+): Promise<string> {
   let output = ''
-  for (const line of lines) output += `${toLogSafeJson(redactError(await answerLine(line, job), line))}\n`
+  for (const line of lines) {
+    const answer = await answerLine(line, handler)
+    const redactedAnswer = redactErrorInAnswer(answer, line)
+    output += `${toLogSafeJson(redactedAnswer)}\n`
+  }
   return output
 }
 
-/** Hides the secrets of a line in its error, because an error may quote the line. */
-function redactError(answer: object, text: string): object {
-  if (!('error' in answer)) return answer
-  const line = parseLine(text)
-  // The error for a line that is not a JSON object is a fixed sentence.
-  if (!('fields' in line)) return answer
-  // Values that are too large or too deeply nested are searched as text.
-  const secrets = new KnownSecrets().add(areValuesWithinLimits(line.fields) ? line.fields : text)
-  return { ...answer, error: secrets.hideInJson(answer.error as Json) }
-}
+/** The answer repeats the `id` of the request, so that the caller can match the two. */
+async function answerLine<Request>(line: string, handler: BatchHandler<Request>): Promise<object> {
+  const toErrorField = handler.formatProblem ?? pickKindAndMessage
+  const parsedLine = parseLine(line)
+  if (!parsedLine.ok) return { id: null, error: toErrorField(parsedLine.error) }
 
-async function answerLine<Request>(
-  text: string,
-  { type, answer, formatProblem = ({ kind, message }) => ({ kind, message }) }: LineJob<Request>,
-): Promise<object> {
-  const line = parseLine(text)
-  if (!('fields' in line)) return { id: null, error: formatProblem(line) }
-  const id = line.fields['id'] ?? null
-  const parsed = parseWithSchema(type, line.fields)
-  if (!parsed.ok)
-    return { id, error: formatProblem({ kind: 'schema', message: parsed.message, path: parsed.path }) }
+  const id = parsedLine.fields['id'] ?? null
+  const validation = parseWithSchema(handler.type, parsedLine.fields)
+  if (!validation.ok) {
+    const { message, path } = validation
+    return { id, error: toErrorField({ kind: 'schema', message, path }) }
+  }
   try {
-    return { id, ...(await answer(parsed.request)) }
+    const result = await handler.answer(validation.request)
+    return { id, ...result }
   } catch (error) {
     const message = `Internal error in vcluster-wizard: ${String(error)}`
-    return { id, error: formatProblem({ kind: 'fault', message }) }
+    return { id, error: toErrorField({ kind: 'fault', message }) }
   }
 }
 
-function parseLine(text: string): { readonly fields: JsonObject } | LineProblem {
-  const fields = parseJson(text)
-  if (fields === undefined) return { kind: 'yaml', message: 'The line is not valid JSON.' }
-  return isObject(fields) ? { fields } : { kind: 'schema', message: 'The line is not a JSON object.' }
+function pickKindAndMessage({ kind, message }: LineProblem): object {
+  return { kind, message }
+}
+
+/** Hides the secrets of a line in the error of its answer, because an error may quote the line. */
+function redactErrorInAnswer(answer: object, line: string): object {
+  if (!('error' in answer)) return answer
+  const parsedLine = parseLine(line)
+  // The error for a line that is not a JSON object is a fixed sentence, and quotes nothing.
+  if (!parsedLine.ok) return answer
+
+  // A request that is too large or too deeply nested is searched for secrets as plain text.
+  const canSearchAsJson = areValuesWithinLimits(parsedLine.fields)
+  const secrets = new KnownSecrets().add(canSearchAsJson ? parsedLine.fields : line)
+  return { ...answer, error: secrets.hideInJson(answer.error as Json) }
+}
+
+function parseLine(line: string): ParsedLine {
+  const json = parseJson(line)
+  if (json === undefined)
+    return { ok: false, error: { kind: 'yaml', message: 'The line is not valid JSON.' } }
+  if (!isObject(json))
+    return { ok: false, error: { kind: 'schema', message: 'The line is not a JSON object.' } }
+  return { ok: true, fields: json }
 }

@@ -17,7 +17,7 @@ import {
 import { type AnswerError, toAnswerError, renderRequestFields } from './render-batch.ts'
 import { helmTemplateDefaults, type ExitCode, type Io } from './command.ts'
 import { answerEach } from './lines.ts'
-import { isInstalled, readReleaseContext } from './lint/check-values.ts'
+import { isInstalled } from './lint/check-values.ts'
 import { toLogSafeJson, toPrintableLine } from './safe-text.ts'
 import { loadRelease } from './load-release.ts'
 import { defineConfigurationOptions, type ConfigurationOptions, batchOption } from './options/common.ts'
@@ -27,96 +27,9 @@ import type { Config } from '../core/config.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
 import { reportAndUnwrapImport } from './print-remarks.ts'
+import { readReleaseContext } from './lint/release-context.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
-
-/** A line as in `render --batch`, but values may also be an object. */
-const linkLine = createObjectSchema({
-  ...renderRequestFields,
-  values: withDefaultValue(valuesInputSchema, ''),
-})
-type LinkRequest = SchemaOutput<typeof linkLine>
-
-/** A link, its decoded contents and what it leaves out, or an error. */
-type LinkAnswer =
-  | {
-      readonly fragment: string
-      readonly decoded: Pick<Config, 'chart' | 'release'> & { readonly values: JsonObject }
-      readonly omitted: EncodedLink['replacedSecrets']
-    }
-  | { readonly error: AnswerError }
-
-/** Creates a link for each line. */
-const linkLines = (lines: readonly string[]): Promise<string> =>
-  answerEach(lines, { type: linkLine, answer: answerRequest, formatProblem: toAnswerError })
-
-async function answerRequest(request: LinkRequest): Promise<LinkAnswer> {
-  const version = await loadBuiltInChart(request.chart)
-  if (!version)
-    return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
-  const parsed = parseValuesInput(request.values)
-  if (!parsed.ok) return { error: { kind: 'yaml', message: parsed.message } }
-  return createLinkAnswer(buildConfig(request, version.catalog.minor, parsed.values))
-}
-
-/** Builds the configuration for a request. The host's version is left out if it is the default. */
-function buildConfig({ release, kubeVersion }: LinkRequest, chart: string, overrides: JsonObject): Config {
-  const statedKubeVersion = kubeVersion === helmTemplateDefaults.kubeVersion ? null : kubeVersion
-  return {
-    ...defaultConfig,
-    chart,
-    release,
-    overrides,
-    cluster: { ...defaultConfig.cluster, kubeVersion: statedKubeVersion },
-  }
-}
-
-/** Encodes a link and decodes it again, so that the answer shows what the recipient will get. */
-function createLinkAnswer(config: Config): LinkAnswer {
-  // `obstacle` is the reason why no link can be made, or null.
-  const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
-  const decodedLink = decodeLink(fragment, defaultConfig)
-  if (limitErrorMessage !== null) return { error: { kind: 'schema', message: limitErrorMessage } }
-  if (!decodedLink.ok) return { error: { kind: 'schema', message: decodedLink.message } }
-  const { chart, release, overrides: values } = decodedLink.config
-  return { fragment, decoded: { chart, release, values }, omitted: replacedSecrets }
-}
-
-const linkOptions = {
-  ...defineConfigurationOptions(helmTemplateDefaults),
-  decode: {
-    type: 'string',
-    argument: 'FRAGMENT',
-    help: 'print the contents of a link: {"chart", "release", "cluster", "values", "mutes"}, and the "note" of the sender; for an address from the address bar, what is "missing"',
-    whyNoOtherArguments: 'the link has its own',
-  },
-  batch: batchOption,
-} as const satisfies OptionTable
-
-/** Prints the contents of a link or fragment as JSON. Notes about changed contents go to standard error. */
-async function printLinkContents(text: string, io: Io): Promise<ExitCode> {
-  // Of a whole link, only the part after the `#` counts.
-  const fragment = text.trim().replace(/^[^#]*#/, '')
-  const decodedLink = decodeLink(fragment, defaultConfig)
-  if (!decodedLink.ok) {
-    io.err(`${decodedLink.message}\n`)
-    return 1
-  }
-  for (const note of decodedLink.warnings) io.err(`${note}\n`)
-  const { chart, release, cluster, overrides: values, mutes } = decodedLink.config
-  const { senderNote, missingContent } = decodedLink
-  const contents = {
-    chart,
-    release,
-    cluster,
-    values,
-    mutes,
-    ...(senderNote && { note: senderNote }),
-    ...(missingContent && { missing: missingContent }),
-  }
-  await io.out(`${toLogSafeJson(contents, 2)}\n`)
-  return 0
-}
 
 const usage = `Prints the fragment of a share link: the part after the # in the address of the wizard.
 
@@ -132,44 +45,153 @@ A line of a batch is as in render --batch, but "values" may also be an object. T
 
 Exit codes: 0 success, 1 the link cannot be created or opened, 2 usage error.`
 
+const linkOptions = {
+  ...defineConfigurationOptions(helmTemplateDefaults),
+  decode: {
+    type: 'string',
+    argument: 'FRAGMENT',
+    help: 'print the contents of a link: {"chart", "release", "cluster", "values", "mutes"}, and the "note" of the sender; for an address from the address bar, what is "missing"',
+    whyNoOtherArguments: 'the link has its own',
+  },
+  batch: batchOption,
+} as const satisfies OptionTable
+
+/** A request of `link --batch` is like one of `render --batch`, but its values may also be an object. */
+const linkRequestSchema = createObjectSchema({
+  ...renderRequestFields,
+  values: withDefaultValue(valuesInputSchema, ''),
+})
+type LinkRequest = SchemaOutput<typeof linkRequestSchema>
+
+/** A link, its decoded contents and the secrets that it leaves out, or an error. */
+type LinkAnswer =
+  | {
+      readonly fragment: string
+      readonly decoded: Pick<Config, 'chart' | 'release'> & { readonly values: JsonObject }
+      readonly omitted: EncodedLink['replacedSecrets']
+    }
+  | { readonly error: AnswerError }
+
+/** Matches the part of a link before its fragment, such as `https://example.com/wizard#`. */
+const addressPrefixPattern = /^[^#]*#/
+
 /** `vcluster-wizard link`. */
 export const linkCommand = defineCommand({
   usage,
   options: linkOptions,
   details,
   run: async (options, io) => {
-    if (options.decode !== undefined) return printLinkContents(options.decode, io)
-    if (!options.batch) return printLink(options, io)
-    // Creating links is faster than reading lines, so worker threads would not help.
-    for await (const lines of readLines(io.stdin)) await io.out(await linkLines(lines))
-    return 0
+    if (options.decode !== undefined) return printDecodedLink(options.decode, io)
+    if (options.batch) return printBatchAnswers(io)
+    return printNewLink(options, io)
   },
 })
 
-async function printLink(options: ConfigurationOptions, io: Io): Promise<ExitCode> {
-  const loaded = await loadRelease(io, options, helmTemplateDefaults)
-  const releaseContext = readReleaseContext(options, loaded)
-  const imported = reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)
-  if (!imported) return 1
-  // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
-  const release = {
-    ...releaseContext.release,
-    isUpgrade: releaseContext.release.isUpgrade || isInstalled(imported),
-  }
-  const config = { ...defaultConfig, ...releaseContext, release, overrides: imported.values }
+async function printNewLink(options: ConfigurationOptions, io: Io): Promise<ExitCode> {
+  const config = await loadConfig(options, io)
+  if (!config) return 1
   const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
   if (limitErrorMessage !== null) {
     io.err(`${limitErrorMessage}\n`)
     return 1
   }
-  for (const { path, reason } of replacedSecrets)
+  for (const { path, reason } of replacedSecrets) {
     io.err(`left out: ${toPrintableLine(formatPath(path))} (${reason})\n`)
-  const freeTextPaths = new Set(
-    findLinkContents(fragment, config).freeText.map(({ path }) => toPrintableLine(formatPath(path))),
-  )
-  for (const place of freeTextPaths) io.err(`free text: ${place}\n`)
-  if (freeTextPaths.size > 0)
-    io.err('Anyone with the link can read this text. Check it with link --decode.\n')
+  }
+  warnAboutFreeText(fragment, config, io)
   await io.out(`${fragment}\n`)
   return 0
+}
+
+/**
+ * Reads the configuration that the options describe. If its files cannot be imported, it prints why and
+ * returns null.
+ */
+async function loadConfig(options: ConfigurationOptions, io: Io): Promise<Config | null> {
+  const loadedRelease = await loadRelease(io, options, helmTemplateDefaults)
+  const releaseContext = readReleaseContext(options, loadedRelease)
+  const importedRelease = reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
+  if (!importedRelease) return null
+  // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
+  const isUpgrade = releaseContext.release.isUpgrade || isInstalled(importedRelease)
+  const release = { ...releaseContext.release, isUpgrade }
+  return { ...defaultConfig, ...releaseContext, release, overrides: importedRelease.values }
+}
+
+/** Lists the settings with free text, which may contain a secret that was not detected. */
+function warnAboutFreeText(fragment: string, config: Config, io: Io): void {
+  const { freeText } = findLinkContents(fragment, config)
+  const dottedPaths = new Set(freeText.map(({ path }) => toPrintableLine(formatPath(path))))
+  if (dottedPaths.size === 0) return
+  for (const dottedPath of dottedPaths) io.err(`free text: ${dottedPath}\n`)
+  io.err('Anyone with the link can read this text. Check it with link --decode.\n')
+}
+
+/** Prints the contents of a link as JSON. Warnings about changed contents go to standard error. */
+async function printDecodedLink(linkOrFragment: string, io: Io): Promise<ExitCode> {
+  const fragment = linkOrFragment.trim().replace(addressPrefixPattern, '')
+  const decodedLink = decodeLink(fragment, defaultConfig)
+  if (!decodedLink.ok) {
+    io.err(`${decodedLink.message}\n`)
+    return 1
+  }
+  const { config, warnings, senderNote, missingContent } = decodedLink
+  for (const warning of warnings) io.err(`${warning}\n`)
+  const { chart, release, cluster, overrides, mutes } = config
+  const contents: Record<string, unknown> = { chart, release, cluster, values: overrides, mutes }
+  if (senderNote) contents['note'] = senderNote
+  if (missingContent) contents['missing'] = missingContent
+  await io.out(`${toLogSafeJson(contents, 2)}\n`)
+  return 0
+}
+
+/**
+ * Creates a link for each line of standard input. That is faster than reading the lines, so worker threads
+ * would not help.
+ */
+async function printBatchAnswers(io: Io): Promise<ExitCode> {
+  for await (const lines of readLines(io.stdin)) {
+    const answers = await answerEach(lines, {
+      type: linkRequestSchema,
+      answer: answerLinkRequest,
+      formatProblem: toAnswerError,
+    })
+    await io.out(answers)
+  }
+  return 0
+}
+
+async function answerLinkRequest(request: LinkRequest): Promise<LinkAnswer> {
+  const chart = await loadBuiltInChart(request.chart)
+  if (!chart)
+    return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
+  const parseResult = parseValuesInput(request.values)
+  if (!parseResult.ok) return { error: { kind: 'yaml', message: parseResult.message } }
+  return createLinkAnswer(buildRequestConfig(request, chart.catalog.minor, parseResult.values))
+}
+
+/** The Kubernetes version of the host cluster is left out if it is the default. */
+function buildRequestConfig(
+  { release, kubeVersion }: LinkRequest,
+  chartMinor: string,
+  overrides: JsonObject,
+): Config {
+  const statedKubeVersion = kubeVersion === helmTemplateDefaults.kubeVersion ? null : kubeVersion
+  return {
+    ...defaultConfig,
+    chart: chartMinor,
+    release,
+    overrides,
+    cluster: { ...defaultConfig.cluster, kubeVersion: statedKubeVersion },
+  }
+}
+
+/** Encodes a link and decodes it again, so that the answer shows what the recipient will get. */
+function createLinkAnswer(config: Config): LinkAnswer {
+  const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
+  if (limitErrorMessage !== null) return { error: { kind: 'schema', message: limitErrorMessage } }
+  const decodedLink = decodeLink(fragment, defaultConfig)
+  if (!decodedLink.ok) return { error: { kind: 'schema', message: decodedLink.message } }
+  const { chart, release, overrides } = decodedLink.config
+  return { fragment, decoded: { chart, release, values: overrides }, omitted: replacedSecrets }
 }

@@ -138,13 +138,9 @@ export async function loadRelease(
   )
   const wrapperValues = mergeValuesFiles(wrapperValuesByFile)
   const vclusterPath = userChart?.valuesPrefix ?? []
-  const { imported: importResult, around: wrapperValuesWithFlags } = resultWithoutFlags.ok
-    ? await applySetFlags(io, input, {
-        imported: resultWithoutFlags,
-        below: vclusterPath,
-        around: wrapperValues,
-      })
-    : { imported: resultWithoutFlags, around: wrapperValues }
+  const { imported: importResult, wrapperValues: wrapperValuesWithFlags } = resultWithoutFlags.ok
+    ? await applySetFlags(io, input, { imported: resultWithoutFlags, vclusterPath, wrapperValues })
+    : { imported: resultWithoutFlags, wrapperValues }
   if (importResult.ok) io.secrets?.add(importResult.values)
 
   const chart = chartOption?.version ?? (await chooseChart(io, input, vclusterFiles, importResult))

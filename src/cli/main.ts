@@ -4,6 +4,9 @@ import { commands } from './commands.ts'
 import { toLogSafeText } from './safe-text.ts'
 import { UsageError } from './usage-error.ts'
 
+// Selects and runs the command that the first argument names. It also handles `--help`, `--version` and usage
+// errors.
+
 const help = `Renders and checks the Helm values of vCluster, without Helm and without a cluster.
 
 Usage: vcluster-wizard COMMAND [options]
@@ -20,25 +23,30 @@ vCluster's documentation calls a virtual cluster "tenant cluster", and a host cl
 `
 
 /** Runs a command line, without the program name, and returns the exit code. */
-export async function run(argv: readonly string[], terminal: Io): Promise<ExitCode> {
-  const io: Io = { ...terminal, err: (text) => terminal.err(toLogSafeText(text)) }
+export async function run(argv: readonly string[], terminalIo: Io): Promise<ExitCode> {
+  const io: Io = { ...terminalIo, err: (text) => terminalIo.err(toLogSafeText(text)) }
   const [name, ...args] = argv
+  if (name === undefined) return printUsageError(io, 'no command given')
   if (name === '-h' || name === '--help' || name === 'help') return print(io, help)
   if (name === '-V' || name === '--version') return print(io, `${version}\n`)
-  const entry = commands.find((candidate) => candidate.name === name)
-  if (!entry)
-    return printUsageError(io, name === undefined ? 'no command given' : `unknown command "${name}"`)
-  const command = await entry.load()
+  const listedCommand = commands.find((candidate) => candidate.name === name)
+  if (!listedCommand) return printUsageError(io, `unknown command "${name}"`)
+
+  const command = await listedCommand.load()
   if (args.includes('-h') || args.includes('--help')) return print(io, command.help)
-  const commandIo = entry.handlesSecrets
-    ? io
-    : (await import('./secrets/hide-secrets.ts')).createRedactingIo(io, args)
+  const commandIo = listedCommand.handlesSecrets ? io : await addSecretRedaction(io, args)
   try {
     return await command.run(args, commandIo)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    return printUsageError(commandIo, error.message, entry.name)
+    return printUsageError(commandIo, error.message, name)
   }
+}
+
+/** Wraps `io` so that it hides the secrets of the command's inputs in everything that is printed. */
+async function addSecretRedaction(io: Io, args: readonly string[]): Promise<Io> {
+  const { createRedactingIo } = await import('./secrets/hide-secrets.ts')
+  return createRedactingIo(io, args)
 }
 
 async function print(io: Io, text: string): Promise<ExitCode> {

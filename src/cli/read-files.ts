@@ -9,9 +9,32 @@ import { readBytes, readPathOrText } from './read-input.ts'
 
 // Reads folders and zip files, and the `Chart.yaml` beside a values file.
 
+/** Matches the last part of a file path, such as `values.yaml` in `chart/values.yaml`. */
+const baseNamePattern = /[^/\\]*$/
+const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)\b/
+
+/** Besides `Chart.yaml`, these files can state the version of a dependency. */
+const dependencyFileNames = ['Chart.lock', 'requirements.yaml', 'requirements.lock']
+
+/**
+ * Reads the files that an argument stands for: a single file, the files in a folder, or those in a zip
+ * archive. Their texts are added to `io.secrets`, so that the secrets in them are hidden in the output.
+ * @throws UsageError if it cannot be read
+ */
+export async function readNamedFiles(io: ReadingIo, pathOrText: PathOrText): Promise<readonly NamedFile[]> {
+  if (typeof pathOrText === 'string')
+    return (await readFolder(io, pathOrText)) ?? readFileOrZip(io, pathOrText)
+  // The library and the servers pass the text of a file instead of its path.
+  const file = await readPathOrText(io, pathOrText)
+  await assertReleaseLimit(file)
+  return [file]
+}
+
 /** Reads the files in a folder and its subfolders. Returns null if the path is not a folder. */
-export async function readFolder(io: ReadingIo, folder: string): Promise<readonly NamedFile[] | null> {
-  const entries = folder === '-' ? null : await io.listFilesRecursively?.(folder)
+export async function readFolder(io: ReadingIo, folderPath: string): Promise<readonly NamedFile[] | null> {
+  const isStandardInput = folderPath === '-'
+  if (isStandardInput) return null
+  const entries = await io.listFilesRecursively?.(folderPath)
   if (!entries) return null
   const files = await readRelevantEntries(entries, (readCount) =>
     io.progress?.(`${readCount} of ${entries.length} files read`),
@@ -20,46 +43,42 @@ export async function readFolder(io: ReadingIo, folder: string): Promise<readonl
   return files
 }
 
-/**
- * Reads what a name stands for: a single file, the files in a folder, or the files in a zip archive.
- * @throws UsageError if it cannot be read
- */
-export async function readNamedFiles(io: ReadingIo, name: PathOrText): Promise<readonly NamedFile[]> {
-  if (typeof name !== 'string') return [await checkReleaseLimit(await readPathOrText(io, name))]
-  const folderFiles = await readFolder(io, name)
-  if (folderFiles) return folderFiles
-  const bytes = await readBytes(io, name)
-  if (!isZip(bytes)) {
-    // A file that is not text gets an empty text and no encoding.
-    const file = { name, ...(decodeFile(bytes) ?? { text: '', encoding: null }) }
-    io.secrets?.add(file.text, name)
-    return [await checkReleaseLimit(file)]
+async function readFileOrZip(io: ReadingIo, filePath: string): Promise<readonly NamedFile[]> {
+  const bytes = await readBytes(io, filePath)
+  if (isZip(bytes)) {
+    const archive = await unzip(bytes)
+    if (!archive.ok) throw new UsageError(`${filePath}: ${archive.message}`)
+    if (io.secrets) addFileSecrets(io.secrets, archive.files)
+    return archive.files
   }
-  const archive = await unzip(bytes)
-  if (!archive.ok) throw new UsageError(`${name}: ${archive.message}`)
-  if (io.secrets) addFileSecrets(io.secrets, archive.files)
-  return archive.files
+  // A file that is not text gets an empty text and no encoding.
+  const content = decodeFile(bytes) ?? { text: '', encoding: null }
+  const file = { name: filePath, ...content }
+  io.secrets?.add(file.text, filePath)
+  await assertReleaseLimit(file)
+  return [file]
 }
 
-/** Returns the file unchanged. @throws UsageError if it installs too many virtual clusters */
-async function checkReleaseLimit(file: NamedFile): Promise<NamedFile> {
-  const imported = await readInput(file.text, { path: file.name })
-  // With several virtual clusters, the import fails and lists them as `options` to choose from.
-  const count = !imported.ok && imported.reason === 'several' ? imported.options.length : 1
-  if (count > inputLimits.releases)
+/** @throws UsageError if the file installs too many virtual clusters */
+async function assertReleaseLimit(file: NamedFile): Promise<void> {
+  const importResult = await readInput(file.text, { path: file.name })
+  // With several virtual clusters, the import fails and lists them as options to choose from.
+  const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
+  const releaseCount = hasSeveralReleases ? importResult.options.length : 1
+  if (releaseCount > inputLimits.releases) {
     throw new UsageError(
-      `${file.name}: it installs ${count} virtual clusters, and the limit for one file is ${inputLimits.releases}`,
+      `${file.name}: it installs ${releaseCount} virtual clusters, and the limit for one file is ${inputLimits.releases}`,
     )
-  return file
+  }
 }
 
-/** Reads the file `name` in the same folder as `file`. Returns undefined if there is none. */
+/** Reads a file in the same folder as `filePath`. Returns undefined if there is none. */
 export async function readSiblingFile(
   io: ReadingIo,
-  file: string,
-  name: string,
+  filePath: string,
+  siblingName: string,
 ): Promise<string | undefined> {
-  const siblingPath = file.replace(/[^/\\]*$/, name)
+  const siblingPath = filePath.replace(baseNamePattern, siblingName)
   return io.readFile?.(siblingPath).then(
     (bytes) => decodeFile(bytes)?.text,
     () => undefined,
@@ -70,20 +89,24 @@ export async function readSiblingFile(
  * Adds a version to each values file that belongs to a wrapper chart: the version of vCluster on which that
  * chart depends.
  */
-export const addDependencyVersions = (io: ReadingIo, files: readonly NamedText[]) =>
-  Promise.all(
+export function addDependencyVersions(io: ReadingIo, files: readonly NamedText[]) {
+  return Promise.all(
     files.map(async (file) => ({ ...file, dependencyVersion: await findSiblingChartVersion(io, file) })),
   )
+}
 
-async function findSiblingChartVersion(io: ReadingIo, file: NamedText): Promise<string | undefined> {
-  const isYamlOrJson = /\.(?:ya?ml|json)\b/.test(file.name)
-  const chartYaml = isYamlOrJson ? await readSiblingFile(io, file.name, 'Chart.yaml') : undefined
+async function findSiblingChartVersion(io: ReadingIo, valuesFile: NamedText): Promise<string | undefined> {
+  if (!yamlOrJsonExtensionPattern.test(valuesFile.name)) return undefined
+  const chartYaml = await readSiblingFile(io, valuesFile.name, 'Chart.yaml')
   if (chartYaml === undefined) return undefined
-  const files = [
+  const chartFiles = [
     { name: 'Chart.yaml', text: chartYaml },
-    { name: 'values.yaml', text: file.text },
+    { name: 'values.yaml', text: valuesFile.text },
   ]
-  for (const name of ['Chart.lock', 'requirements.yaml', 'requirements.lock'])
-    files.push({ name, text: (await readSiblingFile(io, file.name, name)) ?? '' })
-  return (await import('./dependency-version.ts')).findDependencyVersion(files)
+  for (const name of dependencyFileNames) {
+    const text = await readSiblingFile(io, valuesFile.name, name)
+    chartFiles.push({ name, text: text ?? '' })
+  }
+  const { findDependencyVersion } = await import('./dependency-version.ts')
+  return findDependencyVersion(chartFiles)
 }

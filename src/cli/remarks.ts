@@ -1,12 +1,19 @@
 import type { ImportedRelease } from '../core/exchange/import/index.ts'
 import { formatPath, type Path } from '../core/index.ts'
 
-/** A message about a file itself rather than its values, such as a duplicate key or a syntax error. */
+// Selects what the command line tells the user about the import of a file: syntax errors, keys that Helm
+// ignores, and values that the import changed or left out.
+
+type ImportNote = ImportedRelease['notes'][number]
+
+/** A message about how a file was read. It does not come from a rule. */
 export interface FileRemark {
-  /** `unreadable`: Helm cannot read the file. `ignored`: Helm ignores a part of it. */
-  readonly kind: 'unreadable' | 'ignored' | 'note'
+  readonly kind:
+    | 'unreadable' // Helm cannot read the file.
+    | 'ignored' // Helm ignores a key, such as the first of two equal ones.
+    | 'note' // The remark is only for information.
   readonly message: string
-  /** The setting that it is about. */
+  /** The path of the ignored key. */
   readonly path?: Path
   /** The line, counted from 1. */
   readonly line?: number
@@ -14,31 +21,44 @@ export interface FileRemark {
 }
 
 /**
- * Lists the defects and notes that the import recorded. Unknown settings are left out, because the rules
- * report them.
+ * Lists the syntax defects of an imported file, and then those notes of the import that are worth reporting.
  */
-export function listFileRemarks({
-  syntaxDefects: defects,
-  notes,
-  convertedFromDistro,
-}: ImportedRelease): readonly FileRemark[] {
-  const wasConvertedFromOldFormat = convertedFromDistro !== null
-  const remarks = defects.map((defect): FileRemark => ({ kind: 'unreadable', ...defect }))
-  for (const { kind, message, line, path, file, isAboutLegacyKey } of notes) {
-    const isWorthReporting = kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true
-    const repeatsDefect = defects.some((defect) => defect.message === message)
-    if (!isWorthReporting || repeatsDefect) continue
-
-    // A note with a line is about a key that Helm ignores, such as a duplicate.
-    const hasLine = line !== undefined
-    // Notes about the old format do not name their setting, so its path is put in front.
-    const isConversionNote = wasConvertedFromOldFormat && kind === 'changed' && !hasLine
-    const needsPath = isAboutLegacyKey || (isConversionNote && path.length > 0)
-    remarks.push({
-      ...(hasLine ? { kind: 'ignored', line, path } : { kind: 'note' }),
-      message: needsPath ? `${formatPath(path)}: ${message}` : message,
-      ...(file !== undefined && { file }),
-    })
+export function listFileRemarks(importedRelease: ImportedRelease): readonly FileRemark[] {
+  const { syntaxDefects, notes: importNotes } = importedRelease
+  const remarks = syntaxDefects.map((defect): FileRemark => ({ kind: 'unreadable', ...defect }))
+  for (const note of importNotes) {
+    const isRepeatedDefect = syntaxDefects.some((defect) => defect.message === note.message)
+    if (isWorthReporting(note) && !isRepeatedDefect) remarks.push(toRemark(note, importedRelease))
   }
   return remarks
+}
+
+/**
+ * Accepts notes about values that the import left out or changed, and about keys from before chart 0.20. The
+ * others include those about unknown settings, which the rules report anyway.
+ */
+function isWorthReporting({ kind, isAboutLegacyKey }: ImportNote): boolean {
+  return kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true
+}
+
+function toRemark(note: ImportNote, importedRelease: ImportedRelease): FileRemark {
+  const { line, path, file } = note
+  const message = needsPathPrefix(note, importedRelease)
+    ? `${formatPath(path)}: ${note.message}`
+    : note.message
+  // Only a note about a key that Helm ignores has a line.
+  const isAboutIgnoredKey = line !== undefined
+  const remark: FileRemark = isAboutIgnoredKey
+    ? { kind: 'ignored', line, path, message }
+    : { kind: 'note', message }
+  return file === undefined ? remark : { ...remark, file }
+}
+
+/** The messages about the values format from before chart 0.20 do not name their setting. */
+function needsPathPrefix(note: ImportNote, { convertedFromDistro }: ImportedRelease): boolean {
+  // The file has the current format, except for this key.
+  if (note.isAboutLegacyKey) return true
+  const isWholeFileConverted = convertedFromDistro !== null
+  const isAboutChangedSetting = note.kind === 'changed' && note.line === undefined && note.path.length > 0
+  return isWholeFileConverted && isAboutChangedSetting
 }

@@ -13,15 +13,15 @@ import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
 import { answerEach, type LineProblem } from './lines.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 
-// The JSON that `render` prints, and `render --batch`, which answers each line of JSON with the objects that
-// Helm would create.
+// `render --batch`: each line of JSON has values and a chart version, and is answered with the objects that
+// Helm would create. `link --batch` uses the same request fields and errors.
 
-/**
- * Why a request has no result. `yaml`: the text cannot be parsed. `schema`: a key or type is not allowed.
- * `template`: the chart fails.
- */
+/** Why a request has no result. */
 export interface AnswerError {
-  readonly kind: 'yaml' | 'schema' | 'template'
+  readonly kind:
+    | 'yaml' // The request or its values cannot be parsed.
+    | 'schema' // The request or its values have a key, type or value that is not allowed.
+    | 'template' // The chart fails with these values.
   readonly message: string
   readonly path?: Path
 }
@@ -29,7 +29,8 @@ export interface AnswerError {
 /** The rendered objects, or an error. */
 type RenderAnswer = Omit<Rendered, 'ok'> | { readonly error: AnswerError }
 
-const errorKinds: Readonly<Record<RejectedValues['kind'], AnswerError['kind']>> = {
+/** The answers do not distinguish the three ways in which a template of the chart can fail. */
+const errorKindsByRejection: Readonly<Record<RejectedValues['kind'], AnswerError['kind']>> = {
   values: 'yaml',
   schema: 'schema',
   fail: 'template',
@@ -37,19 +38,14 @@ const errorKinds: Readonly<Record<RejectedValues['kind'], AnswerError['kind']>> 
   manifest: 'template',
 }
 
-/** Converts the result of rendering to the JSON that the command prints. */
-export function toRenderAnswer(result: RenderValuesResult): RenderAnswer {
-  if (result.ok) return { docs: result.manifests, config: result.config, configHash: result.configHash }
-  const { kind, message, path } = result
-  return { error: { kind: errorKinds[kind], message, ...(path && { path }) } }
-}
-
 /** The fields of a line of `render --batch`. */
 export const renderRequestFields = {
+  /** Selects the built-in chart to render, such as `0.36`. */
   chart: chartVersionSchema,
-  /** Overrides `.Chart.Version`. */
+  /** Only overrides what the templates see as `.Chart.Version`. */
   chartVersion: withDefaultNull(stringSchema),
   kubeVersion: withDefaultValue(stringSchema, helmTemplateDefaults.kubeVersion),
+  /** The text of a values file. */
   values: withDefaultValue(stringSchema, ''),
   release: withDefaultValue(
     createObjectSchema({
@@ -61,35 +57,46 @@ export const renderRequestFields = {
   ),
 }
 
-const renderRequest = createObjectSchema(renderRequestFields)
+const renderRequestSchema = createObjectSchema(renderRequestFields)
+type RenderRequest = SchemaOutput<typeof renderRequestSchema>
+
+/** Renders each line of a batch, and returns one line of JSON for each. */
+export function renderLines(lines: readonly string[]): Promise<string> {
+  return answerEach(lines, {
+    type: renderRequestSchema,
+    answer: answerRenderRequest,
+    formatProblem: toAnswerError,
+  })
+}
+
+async function answerRenderRequest(request: RenderRequest): Promise<RenderAnswer> {
+  const chart = await loadBuiltInChart(request.chart)
+  if (!chart)
+    return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
+  const { kubeVersion, release, chartVersion, values: valuesText } = request
+  const result = renderValues(chart, {
+    kubeVersion,
+    release,
+    ...(chartVersion !== null && { chartVersion }),
+    text: valuesText,
+    codec: nodeJsEncodings,
+  })
+  return toRenderAnswer(result)
+}
 
 /**
- * Converts the problem of an invalid line to the error in its answer. Answers have no kind for an internal
- * error (`fault`), so it is reported as `template`.
+ * Converts the result of rendering to the published JSON, where `docs` are the manifests, and `config` is the
+ * configuration file that the chart generates for vCluster.
  */
-export const toAnswerError = ({ kind, ...problem }: LineProblem): AnswerError => ({
-  kind: kind === 'fault' ? 'template' : kind,
-  ...problem,
-})
+export function toRenderAnswer(result: RenderValuesResult): RenderAnswer {
+  if (result.ok) return { docs: result.manifests, config: result.config, configHash: result.configHash }
+  const { kind, message, path } = result
+  const error = { kind: errorKindsByRejection[kind], message }
+  return { error: path ? { ...error, path } : error }
+}
 
-/** Renders each line of a batch. */
-export const renderLines = (lines: readonly string[]): Promise<string> =>
-  answerEach(lines, { type: renderRequest, answer: answerRequest, formatProblem: toAnswerError })
-
-async function answerRequest({
-  chart,
-  chartVersion,
-  values,
-  ...rest
-}: SchemaOutput<typeof renderRequest>): Promise<RenderAnswer> {
-  const version = await loadBuiltInChart(chart)
-  if (!version) return { error: { kind: 'schema', message: describeUnknownChart(chart), path: ['chart'] } }
-  return toRenderAnswer(
-    renderValues(version, {
-      ...rest,
-      ...(chartVersion !== null && { chartVersion }),
-      text: values,
-      codec: nodeJsEncodings,
-    }),
-  )
+/** These answers have no kind for an internal error, so that is reported like a failure of the chart. */
+export function toAnswerError({ kind, ...messageAndPath }: LineProblem): AnswerError {
+  const isInternalError = kind === 'fault'
+  return { kind: isInternalError ? 'template' : kind, ...messageAndPath }
 }

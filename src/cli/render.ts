@@ -17,14 +17,15 @@ import type { OptionTable, OptionValues } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { renderRelease } from './render-release.ts'
 
-// The commands `render` and `values`.
+// Two commands that render the chart, and so reject the same values as Helm. `render` prints the resulting
+// Kubernetes objects, and `values` prints the values without the chart defaults.
 
-const usage = `Prints the Kubernetes objects that Helm would create.
+const renderUsage = `Prints the Kubernetes objects that Helm would create.
 
 Usage: vcluster-wizard render [options]
        vcluster-wizard render --batch < requests > answers`
 
-const details = `The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}. With --explain, each of the docs also has
+const renderDetails = `The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}. With --explain, each of the docs also has
 "origins": [{"path", "settings", "role", "isYours"}], of which the longest matching path applies.
 
 A Kubernetes version with two parts is completed as in Helm 3: 1.35 means 1.35.0. Helm 4 passes 1.35 to the chart as
@@ -37,7 +38,7 @@ A line of a batch is {"id", "chart", "values"} and optionally "release": {"name"
 
 Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
-const options = {
+const renderCommandOptions = {
   ...explainedRenderOptions,
   output: { ...defineOutputOption(['yaml', 'json']), describeInvalidValue: describeUnknownFormat },
   hideSecrets: {
@@ -47,36 +48,54 @@ const options = {
   batch: batchOption,
 } as const satisfies OptionTable
 
+/** `vcluster-wizard render`. */
 export const renderCommand = defineCommand({
-  usage,
-  options,
-  details,
-  run: async (request, io) => {
-    if (!request.batch) return printManifests(request, io)
+  usage: renderUsage,
+  options: renderCommandOptions,
+  details: renderDetails,
+  run: async (options, io) => {
+    if (!options.batch) return printManifests(options, io)
     await runBatch(io, 'render')
     return 0
   },
 })
 
-async function printManifests(request: OptionValues<typeof options>, io: Io): Promise<ExitCode> {
-  const { output, hideSecrets } = request
-  if (output === 'json' && hideSecrets) throw new UsageError('--hide-secrets takes only --output yaml')
-  const result = await renderObjects(request, io)
+async function printManifests(options: OptionValues<typeof renderCommandOptions>, io: Io): Promise<ExitCode> {
+  const { output: format, hideSecrets: shouldHideSecrets } = options
+  if (format === 'json' && shouldHideSecrets) throw new UsageError('--hide-secrets takes only --output yaml')
+  const result = await renderObjects(options, io)
   if (!result.ok) return 1
-  const { docs } = result.output
-  const formatYaml = request.explain
-    ? (await import('../core/chart/origins/index.ts')).formatYamlWithOrigins
-    : dumpManifests
-  if (output === 'json') await printUnredacted(io, `${toLogSafeJson(result.output, 2)}\n`)
-  else if (hideSecrets) await io.out(formatYaml(docs.map((manifest) => redactManifest(manifest, io))))
-  else await printUnredacted(io, formatYaml(docs))
+  if (format === 'json') {
+    await printUnredacted(io, `${toLogSafeJson(result.output, 2)}\n`)
+    return 0
+  }
+
+  const manifests = result.output.docs
+  const formatYaml = options.explain ? await loadOriginsFormatter() : dumpManifests
+  if (shouldHideSecrets) {
+    const redactedManifests = manifests.map((manifest) => redactManifest(manifest, io))
+    await io.out(formatYaml(redactedManifests))
+  } else {
+    await printUnredacted(io, formatYaml(manifests))
+  }
   return 0
 }
 
-function redactManifest(manifest: Manifest, { secrets }: Io): Manifest {
+/** Loads the formatter for `--explain`, which says which settings each part of the YAML comes from. */
+async function loadOriginsFormatter() {
+  const { formatYamlWithOrigins } = await import('../core/chart/origins/index.ts')
+  return formatYamlWithOrigins
+}
+
+/**
+ * First replaces what looks like a secret in the object itself, such as the data of a Secret. Then it
+ * replaces the secrets of the input files, which the chart may have copied to any place.
+ */
+function redactManifest(manifest: Manifest, { secrets: inputSecrets }: Io): Manifest {
   if (!manifest.object) return manifest
-  const { values: object } = redact(manifest.object)
-  return { ...manifest, object: (secrets?.hideInJson(object) ?? object) as JsonObject }
+  const redactedObject = redact(manifest.object).values
+  if (!inputSecrets) return { ...manifest, object: redactedObject }
+  return { ...manifest, object: inputSecrets.hideInJson(redactedObject) as JsonObject }
 }
 
 const valuesUsage = `Prints only the values that differ from the chart defaults, in the order of the chart.
@@ -85,25 +104,37 @@ Usage: vcluster-wizard values -f FILE [options]`
 
 const valuesDetails = `Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
-/** `vcluster-wizard values`. Rejects the same values as Helm. */
+const valuesCommandOptions = {
+  ...valuesOptions,
+  name: { type: 'string', argument: 'NAME', help: 'virtual cluster to use, if the file contains several' },
+} as const satisfies OptionTable
+
+/** `vcluster-wizard values`. */
 export const valuesCommand = defineCommand({
   usage: valuesUsage,
-  options: {
-    ...valuesOptions,
-    name: { type: 'string', argument: 'NAME', help: 'virtual cluster to use, if the file contains several' },
-  },
+  options: valuesCommandOptions,
   details: valuesDetails,
-  run: async (request, io) => {
-    if (request.file === undefined) throw new UsageError('--file is missing')
-    const loaded = await loadRelease(io, request, helmTemplateDefaults)
-    const { kubeVersion } = helmTemplateDefaults
-    const result = renderRelease(io, loaded, { isUpgrade: false, kubeVersion, arePlaceholdersFilled: false })
-    if (!result) return 1
-    const { catalog } = loaded.chart
-    await printUnredacted(
-      io,
-      loaded.restoreWholeFile(dumpValuesYaml(catalog, minimiseOverrides(catalog.defaults, result.values))),
-    )
-    return 0
-  },
+  run: (options, io) => printMinimalValues(options, io),
 })
+
+async function printMinimalValues(
+  options: OptionValues<typeof valuesCommandOptions>,
+  io: Io,
+): Promise<ExitCode> {
+  if (options.file === undefined) throw new UsageError('--file is missing')
+  const loadedRelease = await loadRelease(io, options, helmTemplateDefaults)
+  const { kubeVersion } = helmTemplateDefaults
+  const result = renderRelease(io, loadedRelease, {
+    isUpgrade: false,
+    kubeVersion,
+    arePlaceholdersFilled: false,
+  })
+  if (!result) return 1
+
+  const { catalog } = loadedRelease.chart
+  const overrides = minimiseOverrides(catalog.defaults, result.values)
+  const valuesYaml = dumpValuesYaml(catalog, overrides)
+  // The values file of a wrapper chart gets its other parts back.
+  await printUnredacted(io, loadedRelease.restoreWholeFile(valuesYaml))
+  return 0
+}

@@ -21,30 +21,30 @@ export const rulesCommand = defineCommand({
   details,
   run: async ({ output }, io) => {
     const summaries = await Promise.all(documentedRules.map(summariseRule))
-    await io.out(
-      output === 'json'
-        ? `${JSON.stringify(summaries.map(toRuleJson), null, 2)}\n`
-        : formatRuleTable(summaries),
-    )
+    await io.out(output === 'json' ? formatRulesAsJson(summaries) : formatRulesAsTable(summaries))
     return 0
   },
 })
 
-const toRuleJson = ({ id, severities, versions, title, fixes }: RuleSummary): object => ({
-  id,
-  severity: severities,
-  versions,
-  title,
-  fix: fixes,
-})
+function formatRulesAsJson(summaries: readonly RuleSummary[]): string {
+  // The published keys `severity` and `fix` are singular, although each holds a list.
+  const entries = summaries.map((summary) => ({
+    id: summary.id,
+    severity: summary.severities,
+    versions: summary.versions,
+    title: summary.title,
+    fix: summary.fixes,
+  }))
+  return `${JSON.stringify(entries, null, 2)}\n`
+}
 
-const formatRuleTable = (summaries: readonly RuleSummary[]): string =>
-  formatColumns(
-    summaries.map(({ id, severities, versions, title, fixes }) => [
-      id,
-      severities.join('/'),
-      versions,
-      fixes.join('/') || '-',
-      title,
-    ]),
-  )
+function formatRulesAsTable(summaries: readonly RuleSummary[]): string {
+  const rows = summaries.map((summary) => [
+    summary.id,
+    summary.severities.join('/'),
+    summary.versions,
+    summary.fixes.join('/') || '-',
+    summary.title,
+  ])
+  return formatColumns(rows)
+}

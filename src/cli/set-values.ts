@@ -25,9 +25,37 @@ import { readPathOrText } from './read-input.ts'
 // Applies Helm's `--set`, `--set-string`, `--set-json`, `--set-file` and `--set-literal` on top of the values
 // files.
 
-type SetOptionName = keyof typeof setOptions
+type SetOptionKey = keyof typeof setOptions
 
-const setKinds: Readonly<Record<SetOptionName, SetOptionKind>> = {
+export type SetOptions = OptionValues<typeof setOptions>
+
+/** One occurrence of an option on the command line, such as `--set a.b=1,c=2`. */
+interface PassedOption {
+  readonly key: SetOptionKey
+  readonly kind: SetOptionKind
+  /** The argument of the option, such as `a.b=1,c=2`. */
+  readonly text: string
+}
+
+/** The values of a chart, divided into those of vCluster and those of a wrapper chart around it. */
+interface DividedValues {
+  /** The release with the values of vCluster. */
+  readonly imported: ImportedRelease
+  /** The other values of the wrapper chart; empty without a wrapper. */
+  readonly wrapperValues: JsonObject
+}
+
+interface DividedValuesWithPath extends DividedValues {
+  /** Where the wrapper chart has the values of vCluster, such as `['vcluster']`; empty without a wrapper. */
+  readonly vclusterPath: Path
+}
+
+interface AssignmentResult {
+  readonly values: JsonObject
+  readonly assignedPaths: readonly Path[]
+}
+
+const kindsByOptionKey: Readonly<Record<SetOptionKey, SetOptionKind>> = {
   set: 'auto',
   setString: 'string',
   setJson: 'json',
@@ -35,91 +63,98 @@ const setKinds: Readonly<Record<SetOptionName, SetOptionKind>> = {
   setLiteral: 'literal',
 }
 
-export const setOptionNames = Object.keys(setOptions) as readonly SetOptionName[]
+export const setOptionNames = Object.keys(setOptions) as readonly SetOptionKey[]
 
-export type SetOptions = OptionValues<typeof setOptions>
-
-/** The values of vCluster, which a wrapper chart may nest below a key. */
-interface NestedValues {
-  readonly imported: ImportedRelease
-  /** The key below which the wrapper chart has vCluster's values; empty without a wrapper. */
-  readonly below: Path
-  /** The wrapper chart's other values. */
-  readonly around: JsonObject
-}
+/** A finding about a value from the command line names `--set` as its file. */
+const commandLineSpan = { file: '--set', startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 }
 
 /**
- * Applies `--set` and its variants to the merged values. A finding about such a value names `--set` as its
- * file.
+ * Applies `--set` and its variants to the merged values of all files.
+ * @throws UsageError where Helm fails
  */
 export async function applySetFlags(
   io: ReadingIo,
   options: SetOptions,
-  files: NestedValues,
-): Promise<Omit<NestedValues, 'below'>> {
-  const { imported, below: vclusterPath, around: wrapperValues } = files
-  // The flags name paths in the wrapper chart, so put vCluster's values into it first.
-  const chartValues = setAtPath(wrapperValues, vclusterPath, imported.values)
-  const changed = await applySetOptions(io, chartValues, options)
-  if (changed.paths.length === 0) return files
-  const vclusterValues = getAtPath(changed.values, vclusterPath)
-  const values = isObject(vclusterValues ?? null) ? (vclusterValues as JsonObject) : {}
-  const isSet = (path: Path): boolean =>
-    changed.paths.some((changedPath) => isPathPrefix(changedPath, [...vclusterPath, ...path]))
-  const place = { file: '--set', startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 }
+  valuesFromFiles: DividedValuesWithPath,
+): Promise<DividedValues> {
+  const { imported: importedRelease, vclusterPath, wrapperValues } = valuesFromFiles
+  // The options name paths in the wrapper chart, so put the values of vCluster into it first.
+  const chartValues = setAtPath(wrapperValues, vclusterPath, importedRelease.values)
+  const { values: newChartValues, assignedPaths } = await applyAssignments(io, chartValues, options)
+  if (assignedPaths.length === 0) return valuesFromFiles
+  // The options may contain secrets, which must be hidden in the output like those of the files.
+  io.secrets?.add(newChartValues)
+
+  const vclusterSection = getAtPath(newChartValues, vclusterPath)
+  const vclusterValues = isObject(vclusterSection) ? vclusterSection : {}
+  const isFromCommandLine = (path: Path): boolean =>
+    assignedPaths.some((assignedPath) => isPathPrefix(assignedPath, [...vclusterPath, ...path]))
   return {
-    around: setAtPath(changed.values, vclusterPath, {}),
-    imported: {
-      ...imported,
-      values,
-      ...(await findFittingCharts(values)),
-      // The values no longer match the text of any file.
-      valuesFileText: null,
-      valuesOrigin: null,
-      // `find` gives the position of a value, and `written` its spelling in the file.
-      locateValue: (path) => (isSet(path) ? { ...place, depth: path.length } : imported.locateValue(path)),
-      findSpelling: (path, value) => (isSet(path) ? null : imported.findSpelling(path, value)),
-    },
+    wrapperValues: setAtPath(newChartValues, vclusterPath, {}),
+    imported: await replaceValues(importedRelease, vclusterValues, isFromCommandLine),
   }
 }
 
-interface SetValues {
-  readonly values: JsonObject
-  /** The paths that were set. */
-  readonly paths: readonly Path[]
+/** Gives a release new values, and updates everything that the import derived from the old ones. */
+async function replaceValues(
+  release: ImportedRelease,
+  values: JsonObject,
+  isFromCommandLine: (path: Path) => boolean,
+): Promise<ImportedRelease> {
+  const fittingChartVersions = await findFittingCharts(values)
+  return {
+    ...release,
+    values,
+    ...fittingChartVersions,
+    // The values no longer match the text of any file.
+    valuesFileText: null,
+    valuesOrigin: null,
+    // A `depth` of the whole path means that the value itself was found, and not just one of its parents.
+    locateValue: (path) =>
+      isFromCommandLine(path) ? { ...commandLineSpan, depth: path.length } : release.locateValue(path),
+    findSpelling: (path, value) => (isFromCommandLine(path) ? null : release.findSpelling(path, value)),
+  }
 }
 
-/**
- * Applies the options to the merged values of all files, in Helm's order. @throws UsageError where Helm fails
- */
-async function applySetOptions(io: ReadingIo, values: JsonObject, options: SetOptions): Promise<SetValues> {
-  const passedOptions = setOptionNames.flatMap((name) =>
-    (options[name] ?? []).map((text) => ({ name, kind: setKinds[name], text })),
-  )
-  const paths: Path[] = []
-  let changed = values
-  for (const { name, kind, text } of sortSetOptions(passedOptions)) {
-    const reject = (reason: string): UsageError =>
-      new UsageError(`${toFlag(name)} ${JSON.stringify(text)}: ${reason}`)
-    const { assignments, syntaxError } = parseSetOption(text, kind)
-    if (syntaxError !== null) throw reject(syntaxError)
-    for (const { pathSegments, value } of assignments) {
+/** Applies the assignments of all options, in the order in which Helm does it. */
+async function applyAssignments(
+  io: ReadingIo,
+  initialValues: JsonObject,
+  options: SetOptions,
+): Promise<AssignmentResult> {
+  const assignedPaths: Path[] = []
+  let values = initialValues
+  for (const option of sortSetOptions(listPassedOptions(options))) {
+    const { assignments, syntaxError } = parseSetOption(option.text, option.kind)
+    if (syntaxError !== null) throw createOptionError(option, syntaxError)
+    for (const { pathSegments, value: writtenValue } of assignments) {
       const path = pathSegments.map(String)
-      const next = applySetAssignment(changed, {
-        pathSegments,
-        value: kind === 'file' ? await readValueFiles(io, value) : value,
-      })
-      if (!next) throw reject(`${formatPath(path.slice(0, -1))} is not a map or list`)
-      changed = next
-      paths.push(path)
+      const value = option.kind === 'file' ? await readFileContents(io, writtenValue) : writtenValue
+      const newValues = applySetAssignment(values, { pathSegments, value })
+      if (!newValues) throw createOptionError(option, `${formatPath(path.slice(0, -1))} is not a map or list`)
+      values = newValues
+      assignedPaths.push(path)
     }
   }
-  if (paths.length > 0) io.secrets?.add(changed)
-  return { values: changed, paths }
+  return { values, assignedPaths }
+}
+
+function listPassedOptions(options: SetOptions): readonly PassedOption[] {
+  return setOptionNames.flatMap((key) => {
+    const texts = options[key] ?? []
+    return texts.map((text) => ({ key, kind: kindsByOptionKey[key], text }))
+  })
+}
+
+function createOptionError({ key, text }: PassedOption, reason: string): UsageError {
+  return new UsageError(`${toFlag(key)} ${JSON.stringify(text)}: ${reason}`)
 }
 
 /** Reads the file that `--set-file` names, or each file if it names a list. */
-const readValueFiles = async (io: ReadingIo, name: Json): Promise<Json> =>
-  Array.isArray(name)
-    ? Promise.all((name as readonly Json[]).map((item) => readValueFiles(io, item)))
-    : (await readPathOrText(io, name as string)).text
+async function readFileContents(io: ReadingIo, filePathOrList: Json): Promise<Json> {
+  if (Array.isArray(filePathOrList)) {
+    return Promise.all(filePathOrList.map((item: Json) => readFileContents(io, item)))
+  }
+  const file = await readPathOrText(io, filePathOrList as string)
+  return file.text
+}

@@ -2,6 +2,8 @@ import { rules, derive, buildExampleConfig } from '../core/derive.ts'
 import {
   allUnsureAnswerIds,
   defaultConfig,
+  type Finding,
+  type JsonObject,
   type RuleExample,
   type Fix,
   severities as allSeverities,
@@ -23,96 +25,117 @@ export interface RuleSummary {
   readonly id: string
   /** Several if the severity depends on the configuration, the most severe first. */
   readonly severities: readonly Severity[]
+  /** The chart versions that it applies to, such as `all` or `0.26 to 0.36`. */
   readonly versions: string
   readonly title: string
-  /** Kinds of its fixes; empty if there are none. */
   readonly fixes: readonly Fix['kind'][]
   /** The settings that its findings name, as dotted paths. */
   readonly settings: readonly string[]
-  /** Values that the rule reports, and others that it does not. */
+  /** Values that the rule reports, and others that it does not, ready to print. */
   readonly examples: string
 }
 
-const fixKinds = ['safe', 'confirm'] as const
+const allFixKinds = ['safe', 'confirm'] as const
 
-/**
- * Summarises a rule, once. Severity and fixes may depend on the configuration, so they are taken from its bad
- * examples.
- */
-export const summariseRule = memoizePerObject(runExamples)
-
-async function runExamples(rule: DocumentedRule): Promise<RuleSummary> {
-  const rulesToRun = rules.filter(({ id }) => id === rule.id)
-  // Without a date, so that every build has the same result.
-  const { today: _, ...environment } = createCliEnvironment()
-  const findingsByExample = await Promise.all(
-    rule.examples.bad.map(async (example) => {
-      const config = { ...buildExampleConfig(rule, example), confirmedChecks: allUnsureAnswerIds }
-      const version = await loadVersion(config.chart, config.cluster.previous?.chart)
-      return version ? derive(config, version, { ...environment, rulesToRun }).findings : []
-    }),
-  )
-  const findings = findingsByExample.flat().filter((finding) => finding.rule === rule.id)
-  const fixes = findings.flatMap(({ fix, alternatives = [] }) => [...(fix ? [fix] : []), ...alternatives])
-  return {
-    id: rule.id,
-    severities: allSeverities.filter(
-      (severity) => rule.severity === severity || findings.some((finding) => finding.severity === severity),
-    ),
-    versions: describeRuleVersions(rule.versions),
-    title: rule.title,
-    fixes: fixKinds.filter((kind) => fixes.some((fix) => fix.kind === kind)),
-    settings: [...new Set(findings.flatMap(({ paths }) => paths.map((path) => path.join('.'))))],
-    examples: (await formatExample(rule, 'bad')) + (await formatExample(rule, 'good')),
-  }
-}
-
-/**
- * Describes the context of an example in YAML comments: its version, release and host cluster, where they
- * differ from the defaults.
- */
-async function describeConfig({ chart, release, cluster }: Config): Promise<string> {
-  // `previous` is the release that is deployed now, and `fleet` the virtual clusters that are open in the
-  // page.
-  const { previous, fleet, ...host } = cluster
-  const defaults = Object.entries({ ...defaultConfig.release, ...defaultConfig.cluster })
-  const differences = Object.entries({ ...release, ...host }).filter(
-    ([key, value]) => !defaults.some(([other, defaultValue]) => other === key && defaultValue === value),
-  )
-  const lines = [
-    ...(chart === defaultConfig.chart ? [] : [`chart: ${chart}`]),
-    ...differences.map(([key, value]) => `${labels[key] ?? key}: ${String(value)}`),
-    ...(fleet ? [`virtual clusters in the page: ${fleet.names.length}`] : []),
-  ]
-  if (previous) {
-    const catalog = await loadCatalog(previous.chart)
-    const values = catalog ? dumpValuesYaml(catalog, previous.values).trimEnd() : ''
-    lines.push(`deployed now: chart ${previous.chart}, ${values ? 'values' : 'no values'}`)
-    if (values) lines.push(...values.split('\n').map((line) => `  ${line}`))
-  }
-  return lines.map((line) => `# ${line}\n`).join('')
-}
-
-const labels: Readonly<Record<string, string>> = {
+/** The fields of the release and the host cluster whose own names would not be clear in an example. */
+const labelsByFieldName: Readonly<Record<string, string>> = {
   name: 'release name',
   isUpgrade: 'helm upgrade',
   kubeVersion: 'Kubernetes version of the host cluster',
 }
 
-/** Formats the first good or bad example of a rule as a values file with a heading. */
-async function formatExample(rule: DocumentedRule, kind: 'bad' | 'good'): Promise<string> {
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
+/** Summarises a rule, and caches the result. */
+export const summariseRule = memoizePerObject(buildRuleSummary)
+
+/**
+ * Severity and fixes may depend on the configuration, so they are taken from the findings of the bad
+ * examples.
+ */
+async function buildRuleSummary(rule: DocumentedRule): Promise<RuleSummary> {
+  const findingsByExample = await Promise.all(rule.examples.bad.map((example) => runExample(rule, example)))
+  const findings = findingsByExample.flat()
+  const severities = new Set([rule.severity, ...findings.map(({ severity }) => severity)])
+  const fixes = findings.flatMap(({ fix, alternatives = [] }) =>
+    fix ? [fix, ...alternatives] : alternatives,
+  )
+  const dottedPaths = findings.flatMap(({ paths }) => paths.map((path) => path.join('.')))
+  const badExample = await formatFirstExample(rule, 'bad')
+  const goodExample = await formatFirstExample(rule, 'good')
+  return {
+    id: rule.id,
+    severities: allSeverities.filter((severity) => severities.has(severity)),
+    versions: describeRuleVersions(rule.versions),
+    title: rule.title,
+    fixes: allFixKinds.filter((kind) => fixes.some((fix) => fix.kind === kind)),
+    settings: [...new Set(dottedPaths)],
+    examples: badExample + goodExample,
+  }
+}
+
+/** Returns the findings of a rule for one of its examples. */
+async function runExample(rule: DocumentedRule, example: RuleExample): Promise<readonly Finding[]> {
+  // Nobody can be asked about the host cluster, so each such question gets the answer "not sure", as in
+  // `lint`.
+  const config = { ...buildExampleConfig(rule, example), confirmedChecks: allUnsureAnswerIds }
+  const runningChartMinor = config.cluster.previous?.chart
+  const chart = await loadVersion(config.chart, runningChartMinor)
+  if (!chart) return []
+  // The date is left out, so that every build has the same result.
+  const { today: _, ...environment } = createCliEnvironment()
+  const rulesToRun = rules.filter(({ id }) => id === rule.id)
+  const { findings } = derive(config, chart, { ...environment, rulesToRun })
+  return findings.filter((finding) => finding.rule === rule.id)
+}
+
+/** Formats the first good or bad example of a rule as an indented values file with a heading. */
+async function formatFirstExample(rule: DocumentedRule, kind: 'bad' | 'good'): Promise<string> {
   const example = rule.examples[kind][0]
   if (!example) return ''
-  const title = kind === 'bad' ? 'Reported' : 'Not reported'
-  return `\n${title}:\n\n${indent(await formatExampleValues(rule, example))}`
+  const heading = kind === 'bad' ? 'Reported' : 'Not reported'
+  const valuesFile = await formatValuesFile(buildExampleConfig(rule, example))
+  return `\n${heading}:\n\n${valuesFile.replaceAll(nonEmptyLineStartPattern, '  ')}`
 }
 
-async function formatExampleValues(rule: DocumentedRule, example: RuleExample): Promise<string> {
-  const config = buildExampleConfig(rule, example)
-  const catalog = await loadCatalog(config.chart)
-  const values = config.text || (catalog ? dumpValuesYaml(catalog, config.overrides) : '')
-  return `${await describeConfig(config)}${values || '# no values: chart defaults\n'}`
+/** Formats the values of an example, below comments that describe its circumstances. */
+async function formatValuesFile(config: Config): Promise<string> {
+  const valuesYaml = config.text || (await formatValues(config.chart, config.overrides))
+  const circumstances = [...describeNonDefaults(config), ...(await describeRunningRelease(config))]
+  const comments = circumstances.map((line) => `# ${line}\n`).join('')
+  return comments + (valuesYaml || '# no values: chart defaults\n')
 }
 
-/** Indents all lines that are not empty. */
-const indent = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
+/**
+ * Returns a line such as `nodes: 3` for each difference from the default chart version, release and host
+ * cluster.
+ */
+function describeNonDefaults({ chart: chartMinor, release, cluster }: Config): readonly string[] {
+  const { previous: _, fleet, ...hostCluster } = cluster
+  const defaultsByName = new Map<string, unknown>(
+    Object.entries({ ...defaultConfig.release, ...defaultConfig.cluster }),
+  )
+  const lines: string[] = []
+  if (chartMinor !== defaultConfig.chart) lines.push(`chart: ${chartMinor}`)
+  for (const [name, value] of Object.entries({ ...release, ...hostCluster })) {
+    const isDefault = defaultsByName.has(name) && defaultsByName.get(name) === value
+    if (!isDefault) lines.push(`${labelsByFieldName[name] ?? name}: ${String(value)}`)
+  }
+  if (fleet) lines.push(`virtual clusters in the page: ${fleet.names.length}`)
+  return lines
+}
+
+/** Describes the release that runs before the change, if the example is an upgrade of one. */
+async function describeRunningRelease({ cluster }: Config): Promise<readonly string[]> {
+  const runningRelease = cluster.previous
+  if (!runningRelease) return []
+  const valuesYaml = (await formatValues(runningRelease.chart, runningRelease.values)).trimEnd()
+  const heading = `deployed now: chart ${runningRelease.chart}, ${valuesYaml ? 'values' : 'no values'}`
+  if (!valuesYaml) return [heading]
+  return [heading, ...valuesYaml.split('\n').map((line) => `  ${line}`)]
+}
+
+async function formatValues(chartMinor: string, values: JsonObject): Promise<string> {
+  const catalog = await loadCatalog(chartMinor)
+  return catalog ? dumpValuesYaml(catalog, values) : ''
+}

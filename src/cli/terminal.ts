@@ -6,31 +6,13 @@ import { standardStreams } from './system/standard-streams.ts'
 
 // The entry point of the command line: it connects the commands to Node's streams, files and threads.
 
-/** The worker thread of `WorkerPool`: receives lists of lines and returns their answers as UTF-8. */
-function serveLines(port: MessagePort, job: BatchJob): void {
-  const encoder = new TextEncoder()
-  let previousJob = Promise.resolve()
-  port.on('message', (lines: readonly string[]) => {
-    // Answers must keep the order of the lists.
-    previousJob = previousJob.then(async () => {
-      const { answerBatch } = await import('./batch.ts')
-      const answers = encoder.encode(await answerBatch(job, lines))
-      port.postMessage(answers, [answers.buffer])
-    })
-  })
-}
-
+const bytesPerMebibyte = 1024 ** 2
 /** This is above the limits of all inputs, so that their more helpful messages appear first. */
-const maxFileBytes = 128 * 1024 ** 2
+const maxFileBytes = 128 * bytesPerMebibyte
 
-const terminal: Io = {
+const nodeIo: Io = {
   ...standardStreams,
-  // Files are read one after the other anyway, and the thread pool takes longer than the disk.
-  readFile: async (path) => {
-    if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > maxFileBytes)
-      throw new Error(`${path} is larger than ${maxFileBytes / 1024 ** 2} MiB`)
-    return readFileSync(path)
-  },
+  readFile: async (path) => readFileWithinLimit(path),
   writeFile: async (...args) => (await import('./system/save-file.ts')).saveFile(...args),
   folder: process.cwd(),
   listFilesRecursively: async (folder) => (await import('./system/walk-folder.ts')).walkFolder(folder),
@@ -39,16 +21,47 @@ const terminal: Io = {
   currentContext: async () => (await import('./system/current-context.ts')).readCurrentContext(),
 }
 
-// Worker threads run this file, because the bundle has no other.
-const startWorker = (job: BatchJob): Worker => new Worker(new URL(import.meta.url), { workerData: job })
+/** `launcher.ts` waits for this promise, so that a command that never answers does not end with success. */
+export const finished = start()
 
-// Node cannot run TypeScript in a worker thread, so only the built program has them.
-const workerSupport = import.meta.url.endsWith('.ts') ? {} : { startWorker }
-
+/** This file runs both in the main thread and in the worker threads of `--batch`. */
 async function start(): Promise<void> {
-  if (isMainThread) process.exitCode = await run(process.argv.slice(2), { ...terminal, ...workerSupport })
-  else if (parentPort) serveLines(parentPort, workerData as BatchJob)
+  if (!isMainThread) {
+    if (parentPort) serveLines(parentPort, workerData as BatchJob)
+    return
+  }
+  // Node cannot run TypeScript in a worker thread, so only the built program uses threads.
+  const isBuiltProgram = !import.meta.url.endsWith('.ts')
+  const io = isBuiltProgram ? { ...nodeIo, startWorker } : nodeIo
+  process.exitCode = await run(process.argv.slice(2), io)
 }
 
-/** `launcher.ts` waits for it, so that a command that never answers does not end with success. */
-export const finished = start()
+/** The thread runs this same file, because the built program has no separate entry point for workers. */
+function startWorker(job: BatchJob): Worker {
+  return new Worker(new URL(import.meta.url), { workerData: job })
+}
+
+/** Runs in a worker thread: receives lists of batch lines, and sends back their answers as UTF-8. */
+function serveLines(port: MessagePort, job: BatchJob): void {
+  const encoder = new TextEncoder()
+  // Each list waits for the one before it, so that the answers keep their order.
+  let queue = Promise.resolve()
+  port.on('message', (lines: readonly string[]) => {
+    queue = queue.then(async () => {
+      const { answerBatch } = await import('./batch.ts')
+      const answers = encoder.encode(await answerBatch(job, lines))
+      port.postMessage(answers, [answers.buffer])
+    })
+  })
+}
+
+/**
+ * Reads synchronously, which is faster than using Node's thread pool. The commands read one file at a time
+ * anyway.
+ */
+function readFileWithinLimit(filePath: string): Uint8Array {
+  const fileBytes = statSync(filePath, { throwIfNoEntry: false })?.size ?? 0
+  if (fileBytes > maxFileBytes)
+    throw new Error(`${filePath} is larger than ${maxFileBytes / bytesPerMebibyte} MiB`)
+  return readFileSync(filePath)
+}

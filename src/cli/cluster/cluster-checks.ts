@@ -2,48 +2,51 @@ import { type AnsweredCheck, defaultConfig } from '../../core/index.ts'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
 import type { Io } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
-import { checkValues, readReleaseContext } from '../lint/check-values.ts'
+import { checkValues } from '../lint/check-values.ts'
 import { formatColumns } from '../safe-text.ts'
 import { loadRelease } from '../load-release.ts'
 import type { ConfigurationOptions } from '../options/common.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
+import { readReleaseContext } from '../lint/release-context.ts'
+
+// The part of `cluster -f VALUES` that checks whether the host cluster has what the values need, such as a
+// storage class.
 
 /**
- * Checks what a configuration needs from the host cluster against the facts about it. Returns null if the
- * files cannot be imported.
+ * Checks each requirement of a configuration against the facts about the host cluster. If its files cannot be
+ * imported, it prints why and returns null.
  */
 export async function checkHost(
   io: Io,
   facts: HostFacts,
   options: ConfigurationOptions,
 ): Promise<readonly AnsweredCheck[] | null> {
-  const loaded = await loadRelease(io, options, defaultConfig.release)
-  if (!reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)) return null
-  const { answers, config } = checkValues(
-    loaded.importResult,
-    readReleaseContext(options, loaded, facts),
-    loaded.chart,
-  )
-  if (!config) throw new UsageError('these values cannot be read')
-  return answers
-}
-
-function formatResult(isMet: boolean | null): string {
-  if (isMet === null) return 'not known'
-  return isMet ? 'yes' : 'no'
+  const loadedRelease = await loadRelease(io, options, defaultConfig.release)
+  const { inputFiles, importResult, chart } = loadedRelease
+  const importedRelease = reportAndUnwrapImport(io, inputFiles, importResult)
+  if (!importedRelease) return null
+  const verdict = checkValues(importResult, readReleaseContext(options, loadedRelease, facts), chart)
+  if (!verdict.config) throw new UsageError('these values cannot be read')
+  return verdict.answers
 }
 
 /**
- * Formats the results of the checks as a table. A check whose result is not known gets the command that
- * answers it.
+ * Formats the results as a table. A result that is not known gets the command with which the user can find
+ * out.
  */
-export function describeAnswers(answers: readonly AnsweredCheck[]): string {
-  if (answers.length === 0) return 'Checks: none\n'
-  const rows = answers.map(({ isMet, title, command }) => [
-    '',
+export function describeAnswers(results: readonly AnsweredCheck[]): string {
+  if (results.length === 0) return 'Checks: none\n'
+  const indentCell = ''
+  const rows = results.map(({ isMet, title, command }) => [
+    indentCell,
     formatResult(isMet),
     title,
     isMet === null ? command : '',
   ])
   return `Checks\n${formatColumns(rows)}`
+}
+
+function formatResult(isMet: boolean | null): string {
+  if (isMet === null) return 'not known'
+  return isMet ? 'yes' : 'no'
 }

@@ -1,4 +1,4 @@
-import { defaultConfig } from '../../core/index.ts'
+import { type AnsweredCheck, defaultConfig } from '../../core/index.ts'
 import { hostCommands, type HostFacts, selectContext } from '../../core/cluster/host/index.ts'
 import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
@@ -10,6 +10,9 @@ import { defineConfigurationOptions, defineOutputOption } from '../options/commo
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { readChoice } from '../options/parse.ts'
 import { defineCommand } from '../options/define-command.ts'
+
+// The command `cluster`, which shows what the output of two kubectl commands tells about the host cluster.
+// With `-f`, it also checks whether that cluster meets the requirements of a values file.
 
 const usage = `Shows facts about the host cluster: nodes, classes, drivers, namespaces, quotas and running virtual clusters.
 
@@ -43,26 +46,9 @@ const clusterOptions = {
   ...defineConfigurationOptions(defaultConfig.release),
 } as const satisfies OptionTable
 
-/** `vcluster-wizard cluster`. */
-export const clusterCommand = defineCommand({
-  usage,
-  options: clusterOptions,
-  details,
-  allowPositionals: true,
-  run: async (options, io, files) => {
-    // The format `kubectl` needs --run. This throws a usage error without it.
-    if (!options.run) readChoice('--output', options.output, ['text', 'json'])
-    if (options.run && files.length > 0) throw new UsageError('--run reads the cluster, so it takes no file')
-    if (options.context !== undefined && !options.run) throw new UsageError('--context needs --run')
-    if (options.run) return runCommands(io, options)
-    if (files.length > 0) return printFacts(io, await readHostFactFiles(io, files), options)
-    if (options.file) throw new UsageError('-f needs a file with the output of kubectl')
-    await io.out(`${printedCommands}\n`)
-    return 0
-  },
-})
+type ClusterOptions = OptionValues<typeof clusterOptions>
 
-const printedCommands = `# The host cluster
+const commandsToRunByHand = `# The host cluster
 ${hostCommands.host.text}
 
 # Running virtual clusters
@@ -72,62 +58,76 @@ ${hostCommands.running.text}
 const notKubectlMessage =
   'This is not the output of kubectl, or a part of it was cut off. "vcluster-wizard cluster" prints the commands to run.'
 
-type Options = OptionValues<typeof clusterOptions>
+/** `vcluster-wizard cluster`. */
+export const clusterCommand = defineCommand({
+  usage,
+  options: clusterOptions,
+  details,
+  allowPositionals: true,
+  run: async (options, io, kubectlOutputFiles) => {
+    assertOptionsFit(options, kubectlOutputFiles)
+    if (options.run) return inspectLiveCluster(io, options)
+    if (kubectlOutputFiles.length === 0) {
+      await io.out(`${commandsToRunByHand}\n`)
+      return 0
+    }
+    const facts = await readHostFactFiles(io, kubectlOutputFiles)
+    return checkAndReport(io, facts, options, notKubectlMessage)
+  },
+})
 
-/**
- * Prints the facts and, with `-f`, the checks of the values against them. `reason` is the error to print if
- * there are no facts.
- */
-async function printFacts(
-  io: Io,
-  facts: HostFacts,
-  options: Options,
-  reason = notKubectlMessage,
-): Promise<ExitCode> {
-  const isUsable = hasFacts(facts) && !facts.isVirtual
-  const answers = options.file ? await checkHost(io, facts, options) : []
-  // Null means that the values cannot be imported. The reason is already printed.
-  if (!answers) return 1
-  if (!hasFacts(facts)) io.err(`${reason}\n`)
-  else if (facts.isVirtual) io.err(`${virtualClusterAdvice}\n`)
-  const checks = Object.fromEntries(answers.map(({ id, isMet }) => [id, isMet]))
-  if (options.output === 'json')
-    await io.out(`${toLogSafeJson(options.file ? { ...facts, checks } : facts, 2)}\n`)
-  else if (isUsable)
-    await io.out(toLogSafeText(describeFacts(facts) + (options.file ? `\n${describeAnswers(answers)}` : '')))
-  return isUsable ? 0 : 1
+/** @throws UsageError if the options do not go with each other or with the files */
+function assertOptionsFit(options: ClusterOptions, kubectlOutputFiles: readonly string[]): void {
+  const { run: shouldRunKubectl, file: valuesFiles } = options
+  const hasKubectlOutput = kubectlOutputFiles.length > 0
+  if (shouldRunKubectl) {
+    if (hasKubectlOutput) throw new UsageError('--run reads the cluster, so it takes no file')
+    return
+  }
+  // Without `--run`, the format `kubectl` is rejected with the usual message for an invalid choice.
+  readChoice('--output', options.output, ['text', 'json'])
+  if (options.context !== undefined) throw new UsageError('--context needs --run')
+  if (valuesFiles && !hasKubectlOutput) throw new UsageError('-f needs a file with the output of kubectl')
 }
 
-/** Runs the two commands, and reads what they print. */
-async function runCommands(io: Io, options: Options): Promise<ExitCode> {
-  const { context, output } = options
-  const runProgram = io.runProgram
+/** Implements `--run`: runs kubectl, and prints either the facts or the raw output. */
+async function inspectLiveCluster(io: Io, options: ClusterOptions): Promise<ExitCode> {
+  const { runProgram } = io
   if (!runProgram) throw new UsageError('--run needs a terminal')
-  const contextName = context ?? (await io.currentContext?.()) ?? null
-  io.err(
-    `Reading ${contextName === null ? 'the current context' : `the context ${contextName}`} with kubectl:\n`,
-  )
-  const printed: string[] = []
-  for (const command of Object.values(hostCommands)) {
-    const { program, args, text } = context === undefined ? command : selectContext(command, context)
-    io.err(`  ${text}\n`)
-    const { stdout, stderr } = await startProgram(runProgram, program, args)
-    io.err(stderr)
-    // Messages about missing rights tell which kinds are not known.
-    printed.push(stdout, stderr)
-  }
-  const text = printed.filter((part) => part !== '').join('\n')
-  const facts = parseHostFacts('kubectl', text)
-  if (output !== 'kubectl' || !hasFacts(facts))
-    return printFacts(io, facts, options, 'kubectl could not read the cluster.')
-  await printUnredacted(
-    io,
-    `# ${new Date().toISOString()}${contextName === null ? '' : `, context ${contextName}`}\n${text}`,
-  )
+  const contextName = options.context ?? (await io.currentContext?.()) ?? null
+  const contextDescription = contextName === null ? 'the current context' : `the context ${contextName}`
+  io.err(`Reading ${contextDescription} with kubectl:\n`)
+
+  const kubectlOutput = await runKubectlCommands(io, runProgram, options.context)
+  const facts = parseHostFacts({ sourceName: 'kubectl', text: kubectlOutput })
+  const shouldPrintRawOutput = options.output === 'kubectl' && hasFacts(facts)
+  if (!shouldPrintRawOutput) return checkAndReport(io, facts, options, 'kubectl could not read the cluster.')
+
+  const contextSuffix = contextName === null ? '' : `, context ${contextName}`
+  await printUnredacted(io, `# ${new Date().toISOString()}${contextSuffix}\n${kubectlOutput}`)
   return 0
 }
 
-async function startProgram(
+/** Shows and runs each command, and returns all that they printed. */
+async function runKubectlCommands(
+  io: Io,
+  runProgram: NonNullable<Io['runProgram']>,
+  contextName: string | undefined,
+): Promise<string> {
+  const outputs: string[] = []
+  for (const hostCommand of Object.values(hostCommands)) {
+    const command = contextName === undefined ? hostCommand : selectContext(hostCommand, contextName)
+    io.err(`  ${command.text}\n`)
+    const { stdout, stderr } = await runOrExplainFailure(runProgram, command.program, command.args)
+    io.err(stderr)
+    // The errors are kept, because messages about missing rights tell which kinds of objects are not known.
+    outputs.push(stdout, stderr)
+  }
+  return outputs.filter((output) => output !== '').join('\n')
+}
+
+/** @throws UsageError if the program cannot be started */
+async function runOrExplainFailure(
   runProgram: NonNullable<Io['runProgram']>,
   program: string,
   args: readonly string[],
@@ -136,11 +136,51 @@ async function startProgram(
     return await runProgram(program, args)
   } catch (error) {
     const reason = getErrorMessage(error)
-    throw new UsageError(
-      /ENOENT/.test(reason)
-        ? `${program} was not found. Run the commands elsewhere, and name the file with their output`
-        : `${program} cannot be run: ${reason}`,
-      { cause: error },
-    )
+    const isProgramMissing = reason.includes('ENOENT')
+    const message = isProgramMissing
+      ? `${program} was not found. Run the commands elsewhere, and name the file with their output`
+      : `${program} cannot be run: ${reason}`
+    throw new UsageError(message, { cause: error })
   }
+}
+
+/**
+ * Checks the values of `-f`, if there are any, against the facts, and prints the facts with the results. The
+ * exit code is 1 if the values or the facts cannot be used.
+ */
+async function checkAndReport(
+  io: Io,
+  facts: HostFacts,
+  options: ClusterOptions,
+  noFactsMessage: string,
+): Promise<ExitCode> {
+  const valuesFiles = options.file
+  const checkResults = valuesFiles ? await checkHost(io, facts, options) : null
+  // If the values cannot be imported, the reason is already printed.
+  if (valuesFiles && !checkResults) return 1
+
+  const whyUnusable = explainUnusableFacts(facts, noFactsMessage)
+  const isUsable = whyUnusable === null
+  if (!isUsable) io.err(`${whyUnusable}\n`)
+  if (options.output === 'json') await io.out(formatJsonReport(facts, checkResults))
+  else if (isUsable) await io.out(formatTextReport(facts, checkResults))
+  return isUsable ? 0 : 1
+}
+
+/** Returns null if the facts describe a host cluster. */
+function explainUnusableFacts(facts: HostFacts, noFactsMessage: string): string | null {
+  if (!hasFacts(facts)) return noFactsMessage
+  const isFromVirtualCluster = facts.isVirtual
+  return isFromVirtualCluster ? virtualClusterAdvice : null
+}
+
+function formatJsonReport(facts: HostFacts, checkResults: readonly AnsweredCheck[] | null): string {
+  if (!checkResults) return `${toLogSafeJson(facts, 2)}\n`
+  const resultsById = Object.fromEntries(checkResults.map(({ id, isMet }) => [id, isMet]))
+  return `${toLogSafeJson({ ...facts, checks: resultsById }, 2)}\n`
+}
+
+function formatTextReport(facts: HostFacts, checkResults: readonly AnsweredCheck[] | null): string {
+  const resultsTable = checkResults ? `\n${describeAnswers(checkResults)}` : ''
+  return toLogSafeText(describeFacts(facts) + resultsTable)
 }

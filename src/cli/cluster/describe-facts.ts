@@ -19,146 +19,10 @@ const platformTitles: Readonly<Record<NonNullable<HostFacts['platform']>, string
   other: 'Another platform',
 }
 
-/** `1 node`, `3 nodes`. */
-const formatCount = (size: number, word: string): string => `${size} ${word}${pluralSuffix(size)}`
-
-/** Formats all facts as tables. The kinds of objects that were not read are listed at the end. */
-export function describeFacts(facts: HostFacts): string {
-  const { nodes, storageClasses, namespaces, quotas, limitRanges, virtualClusters } = facts
-  // A kind of object that was not read is null, and so is its section.
-  const sections = [
-    nodes && formatTable('Nodes', nodes.map(formatNodeRow)),
-    storageClasses &&
-      formatTable(
-        'Storage classes',
-        storageClasses.map((storageClass) => [
-          storageClass.isDefault ? `${storageClass.name} (default)` : storageClass.name,
-          storageClass.provisioner ?? '',
-          storageClass.disk ?? '',
-          storageClass.binding ?? '',
-          storageClass.expands === false ? 'cannot be expanded' : '',
-        ]),
-      ),
-    formatNames('CSI drivers', facts.csiDrivers),
-    formatNames('Priority classes', facts.priorityClasses),
-    formatNames('Ingress classes', facts.ingressClasses),
-    formatNames('Runtime classes', facts.runtimeClasses),
-    formatNames(
-      'Namespaces',
-      // `enforce` is the Pod Security level of the namespace.
-      namespaces?.map(({ name, enforce }) => (enforce ? `${name} (${enforce})` : name)) ?? null,
-    ),
-    quotas &&
-      formatTable(
-        'Quotas',
-        quotas.map(({ namespace, name, hard, used }) => [
-          `${namespace}/${name}`,
-          Object.entries(hard)
-            .map(([resource, limit]) => `${resource} ${used[resource] ?? '?'} of ${limit}`)
-            .join(', '),
-        ]),
-      ),
-    formatNames('Limit ranges', limitRanges?.map(({ namespace, name }) => `${namespace}/${name}`) ?? null),
-    virtualClusters && formatTable('Virtual clusters', virtualClusters.map(formatVirtualClusterRow)),
-  ].filter((text) => text !== null)
-  const summary = summarizeFacts(facts)
-  return [summary && `${summary}\n`, ...sections, describeUnreadKinds(facts)]
-    .filter((text) => text !== '')
-    .join('\n')
-}
-
-/**
- * Summarises the nodes: "GKE, Kubernetes 1.34, 3 nodes in 3 zones. All can run the control plane …". Returns
- * an empty text if they were not read.
- */
-export function summarizeFacts(facts: HostFacts): string {
-  const { platform, kubernetes, nodes } = facts
-  if (!nodes) return ''
-  const zones = new Set(nodes.flatMap(({ zone }) => zone ?? [])).size
-  const versions = kubernetes ? [...new Set([kubernetes.oldest, kubernetes.newest])] : []
-  const parts = [
-    ...(platform ? [platformTitles[platform]] : []),
-    ...(versions.length > 0 ? [`Kubernetes ${versions.join(' to ')}`] : []),
-    formatCount(nodes.length, 'node') + (zones > 0 ? ` in ${formatCount(zones, 'zone')}` : ''),
-  ]
-  return `${parts.join(', ')}. ${describeUsableNodes(nodes, listUsableHostNodes(facts) ?? [])}`
-}
-
-/** Up to this many usable nodes are named, because with so few, findings depend on each of them. */
-const maxNamedNodes = 3
-
-function describeUsableNodes(nodes: readonly HostNode[], usable: readonly HostNode[]): string {
-  const likely = nodes.some(({ runsControlPlane }) => runsControlPlane === null) ? 'probably ' : ''
-  const unusable = nodes.filter((node) => !usable.includes(node))
-  if (unusable.length === 0) return `All can ${likely}run the control plane of a virtual cluster.`
-  const reasons = unusable.map(explainUnusableNode)
-  const counted = [...new Set(reasons)].map(
-    (reason) => `${reasons.filter((other) => other === reason).length} ${reason}`,
-  )
-  const areFew = usable.length > 0 && usable.length <= maxNamedNodes
-  const nodeNames = areFew ? `: ${usable.map(({ name }) => name).join(', ')}` : ''
-  return `${usable.length} can ${likely}run the control plane of a virtual cluster${nodeNames}. Others: ${counted.join(', ')}.`
-}
-
-/** Why a node cannot run the control plane of a virtual cluster. */
-function explainUnusableNode({ isControlPlane, ready, schedulable, os }: HostNode): string {
-  if (isControlPlane) return 'for the control plane of the host'
-  if (!ready) return 'not ready'
-  if (!schedulable) return 'cordoned'
-  return os === 'windows' ? 'with Windows' : 'tainted'
-}
-
-const toGibibytes = (kibibytes: string): string =>
-  `${(Number.parseInt(kibibytes, 10) / 1024 ** 2).toFixed(1)}Gi`
-
-/** These taints only repeat the state of a node, which is printed anyway. */
-const stateTaints = ['unschedulable', 'unreachable', 'not-ready'].map((name) => `node.kubernetes.io/${name}`)
-
-function formatNodeRow(node: HostNode): readonly string[] {
-  const { name, zone, ready, schedulable, taints, arch, version, machine, cpu, memory } = node
-  const repelling = taints?.filter(({ effect }) => effect !== 'PreferNoSchedule') ?? []
-  const states = [
-    ready ? 'ready' : 'not ready',
-    ...(schedulable ? [] : ['cordoned']),
-    ...repelling.filter(({ key }) => !stateTaints.includes(key)).map(({ key, effect }) => `${key}:${effect}`),
-  ]
-  return [
-    name,
-    zone ?? '',
-    version ?? '',
-    arch ?? '',
-    machine ?? '',
-    cpu ?? '',
-    memory?.replace(/^\d+Ki$/, toGibibytes) ?? '',
-    states.join(', '),
-  ]
-}
-
-function formatVirtualClusterRow(cluster: RunningVirtualCluster): readonly string[] {
-  const { name, namespace, chart, distro, kubernetes, replicas, ready, etcd, pods, installer } = cluster
-  return [
-    `${namespace}/${name}`,
-    chart === null ? 'version unknown' : `chart ${chart}`,
-    distro === null ? '' : `${distro} ${kubernetes}`,
-    replicas === null ? '' : `${ready} of ${formatCount(replicas, 'replica')} ready`,
-    etcd === null ? '' : `etcd: ${etcd.ready} of ${etcd.replicas} ready`,
-    installer ?? '',
-    (pods ?? [])
-      .filter((pod) => !pod.ready)
-      .map((pod) => `${pod.name} is not ready${pod.node === null ? '' : ` on ${pod.node}`}`)
-      .join(', '),
-  ]
-}
-
-/** Formats a table with a title, and leaves out its empty columns. */
-function formatTable(title: string, rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return `${title}: none\n`
-  const isColumnUsed = (rows[0] ?? []).map((_, column) => rows.some((row) => row[column] !== ''))
-  return `${title}\n${formatColumns(rows.map((row) => ['', ...row.filter((_, column) => isColumnUsed[column])]))}`
-}
-
-const formatNames = (title: string, items: readonly string[] | null): string | null =>
-  items && `${title}: ${items.length === 0 ? 'none' : items.map(toPrintableLine).join(', ')}\n`
+type Row = readonly string[]
+type HostObject<Kind extends 'storageClasses' | 'namespaces' | 'quotas'> = NonNullable<
+  HostFacts[Kind]
+>[number]
 
 const kindTitles = {
   nodes: 'nodes',
@@ -173,7 +37,188 @@ const kindTitles = {
   virtualClusters: 'virtual clusters',
 } as const satisfies Partial<Record<keyof HostFacts, string>>
 
+/** Up to this many usable nodes are named, because with so few, findings depend on each of them. */
+const maxNamedNodes = 3
+
+/** These taints only repeat the state of a node, which is printed anyway. */
+const stateTaints = ['unschedulable', 'unreachable', 'not-ready'].map((name) => `node.kubernetes.io/${name}`)
+
+/** Matches a quantity such as `16374584Ki`. */
+const kibibytesPattern = /^\d+Ki$/
+const kibibytesPerGibibyte = 1024 ** 2
+
+/**
+ * Formats all facts as tables and lists. A kind of object that was not read is null, and is only named at the
+ * end.
+ */
+export function describeFacts(facts: HostFacts): string {
+  const { nodes, storageClasses, namespaces, quotas, limitRanges, virtualClusters } = facts
+  const summary = summarizeFacts(facts)
+  const limitRangeNames = limitRanges?.map(({ namespace, name }) => `${namespace}/${name}`)
+  const sections = [
+    summary === '' ? '' : `${summary}\n`,
+    formatTable('Nodes', nodes?.map(formatNodeRow)),
+    formatTable('Storage classes', storageClasses?.map(formatStorageClassRow)),
+    formatNames('CSI drivers', facts.csiDrivers),
+    formatNames('Priority classes', facts.priorityClasses),
+    formatNames('Ingress classes', facts.ingressClasses),
+    formatNames('Runtime classes', facts.runtimeClasses),
+    formatNames('Namespaces', namespaces?.map(formatNamespace)),
+    formatTable('Quotas', quotas?.map(formatQuotaRow)),
+    formatNames('Limit ranges', limitRangeNames),
+    formatTable('Virtual clusters', virtualClusters?.map(formatVirtualClusterRow)),
+    describeUnreadKinds(facts),
+  ]
+  return sections.filter((section) => section !== '').join('\n')
+}
+
+/**
+ * Summarises the nodes: "GKE, Kubernetes 1.34, 3 nodes in 3 zones. All can run the control plane …". Returns
+ * an empty text if they were not read.
+ */
+export function summarizeFacts(facts: HostFacts): string {
+  const { platform, kubernetes, nodes } = facts
+  if (!nodes) return ''
+  const parts: string[] = []
+  if (platform) parts.push(platformTitles[platform])
+  if (kubernetes) {
+    const distinctVersions = [...new Set([kubernetes.oldest, kubernetes.newest])]
+    parts.push(`Kubernetes ${distinctVersions.join(' to ')}`)
+  }
+  const zoneCount = new Set(nodes.flatMap(({ zone }) => zone ?? [])).size
+  const zonesSuffix = zoneCount > 0 ? ` in ${formatCount(zoneCount, 'zone')}` : ''
+  parts.push(formatCount(nodes.length, 'node') + zonesSuffix)
+  return `${parts.join(', ')}. ${describeUsableNodes(nodes, listUsableHostNodes(facts) ?? [])}`
+}
+
+/** Says how many nodes can run the control plane of a virtual cluster, and why the others cannot. */
+function describeUsableNodes(nodes: readonly HostNode[], usableNodes: readonly HostNode[]): string {
+  // Without the taints of a node, it is not known whether the node takes ordinary pods.
+  const areTaintsUnknown = nodes.some((node) => node.runsControlPlane === null)
+  const hedge = areTaintsUnknown ? 'probably ' : ''
+  const unusableNodes = nodes.filter((node) => !usableNodes.includes(node))
+  if (unusableNodes.length === 0) return `All can ${hedge}run the control plane of a virtual cluster.`
+
+  const shouldNameNodes = usableNodes.length > 0 && usableNodes.length <= maxNamedNodes
+  const nodeNames = shouldNameNodes ? `: ${usableNodes.map(({ name }) => name).join(', ')}` : ''
+  return `${usableNodes.length} can ${hedge}run the control plane of a virtual cluster${nodeNames}. Others: ${formatReasonCounts(unusableNodes)}.`
+}
+
+/** Returns a text such as "2 cordoned, 1 tainted". */
+function formatReasonCounts(unusableNodes: readonly HostNode[]): string {
+  const countsByReason = new Map<string, number>()
+  for (const node of unusableNodes) {
+    const reason = explainUnusableNode(node)
+    countsByReason.set(reason, (countsByReason.get(reason) ?? 0) + 1)
+  }
+  return [...countsByReason].map(([reason, count]) => `${count} ${reason}`).join(', ')
+}
+
+function explainUnusableNode(node: HostNode): string {
+  if (node.isControlPlane) return 'for the control plane of the host'
+  if (!node.ready) return 'not ready'
+  if (!node.schedulable) return 'cordoned'
+  return node.os === 'windows' ? 'with Windows' : 'tainted'
+}
+
+function formatNodeRow(node: HostNode): Row {
+  const { name, zone, arch, version, machine, cpu, memory } = node
+  return [
+    name,
+    zone ?? '',
+    version ?? '',
+    arch ?? '',
+    machine ?? '',
+    cpu ?? '',
+    memory?.replace(kibibytesPattern, toGibibytes) ?? '',
+    describeNodeState(node),
+  ]
+}
+
+/** Returns a text such as "ready, cordoned, gpu:NoSchedule". */
+function describeNodeState(node: HostNode): string {
+  const states = [node.ready ? 'ready' : 'not ready']
+  if (!node.schedulable) states.push('cordoned')
+  for (const { key, effect } of node.taints ?? []) {
+    const isBlocking = effect !== 'PreferNoSchedule'
+    if (isBlocking && !stateTaints.includes(key)) states.push(`${key}:${effect}`)
+  }
+  return states.join(', ')
+}
+
+function toGibibytes(quantityInKibibytes: string): string {
+  const gibibytes = Number.parseInt(quantityInKibibytes, 10) / kibibytesPerGibibyte
+  return `${gibibytes.toFixed(1)}Gi`
+}
+
+function formatStorageClassRow(storageClass: HostObject<'storageClasses'>): Row {
+  return [
+    storageClass.isDefault ? `${storageClass.name} (default)` : storageClass.name,
+    storageClass.provisioner ?? '',
+    storageClass.disk ?? '',
+    storageClass.binding ?? '',
+    storageClass.expands === false ? 'cannot be expanded' : '',
+  ]
+}
+
+function formatNamespace({ name, enforce: podSecurityLevel }: HostObject<'namespaces'>): string {
+  return podSecurityLevel ? `${name} (${podSecurityLevel})` : name
+}
+
+function formatQuotaRow({ namespace, name, hard, used }: HostObject<'quotas'>): Row {
+  const usages = Object.entries(hard).map(
+    ([resource, limit]) => `${resource} ${used[resource] ?? '?'} of ${limit}`,
+  )
+  return [`${namespace}/${name}`, usages.join(', ')]
+}
+
+function formatVirtualClusterRow(cluster: RunningVirtualCluster): Row {
+  const { name, namespace, chart, distro, kubernetes, replicas, ready: readyCount, etcd, installer } = cluster
+  return [
+    `${namespace}/${name}`,
+    chart === null ? 'version unknown' : `chart ${chart}`,
+    distro === null ? '' : `${distro} ${kubernetes}`,
+    replicas === null ? '' : `${readyCount} of ${formatCount(replicas, 'replica')} ready`,
+    etcd === null ? '' : `etcd: ${etcd.ready} of ${etcd.replicas} ready`,
+    installer ?? '',
+    describeUnreadyPods(cluster),
+  ]
+}
+
+function describeUnreadyPods({ pods }: RunningVirtualCluster): string {
+  const unreadyPods = (pods ?? []).filter((pod) => !pod.ready)
+  const descriptions = unreadyPods.map(({ name, node }) => {
+    const nodeSuffix = node === null ? '' : ` on ${node}`
+    return `${name} is not ready${nodeSuffix}`
+  })
+  return descriptions.join(', ')
+}
+
 function describeUnreadKinds(facts: HostFacts): string {
-  const unread = (Object.keys(kindTitles) as (keyof typeof kindTitles)[]).filter((key) => facts[key] === null)
-  return unread.length === 0 ? '' : `Not read: ${unread.map((key) => kindTitles[key]).join(', ')}\n`
+  const kinds = Object.keys(kindTitles) as (keyof typeof kindTitles)[]
+  const unreadTitles = kinds.filter((kind) => facts[kind] === null).map((kind) => kindTitles[kind])
+  return unreadTitles.length === 0 ? '' : `Not read: ${unreadTitles.join(', ')}\n`
+}
+
+/** Formats a table without its empty columns. Returns nothing if the objects were not read. */
+function formatTable(title: string, rows: readonly Row[] | undefined): string {
+  if (!rows) return ''
+  const [firstRow] = rows
+  if (!firstRow) return `${title}: none\n`
+  const usedColumns = [...firstRow.keys()].filter((column) => rows.some((row) => row[column] !== ''))
+  const indentCell = ''
+  const printedRows = rows.map((row) => [indentCell, ...usedColumns.map((column) => row[column] ?? '')])
+  return `${title}\n${formatColumns(printedRows)}`
+}
+
+/** Formats names in one line. Returns nothing if the objects were not read. */
+function formatNames(title: string, names: readonly string[] | null | undefined): string {
+  if (!names) return ''
+  const list = names.length === 0 ? 'none' : names.map(toPrintableLine).join(', ')
+  return `${title}: ${list}\n`
+}
+
+/** Returns a text such as `1 node` or `3 nodes`. */
+function formatCount(count: number, noun: string): string {
+  return `${count} ${noun}${pluralSuffix(count)}`
 }

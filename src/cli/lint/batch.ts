@@ -1,8 +1,9 @@
-import { readInput } from '../../core/exchange/import/index.ts'
+import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
 import {
   areValuesWithinLimits,
   defaultConfig,
   type Json,
+  type LoadedChart,
   renameToMatchSelectors,
   parseKubeVersion,
 } from '../../core/index.ts'
@@ -23,120 +24,160 @@ import {
 import { findNearestMinor } from '../charts.ts'
 import { answerEach, type LineProblem } from '../lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
-import { checkValues, type FindingJson, toFindingsJson, toPurposeFields } from './check-values.ts'
+import { checkValues } from './check-values.ts'
+import { toFindingsJson } from './findings-json.ts'
+import { toPurposeFields } from './release-context.ts'
 import { optionValues } from '../options/common.ts'
-import type { RunningReleaseState } from '../../core/config.ts'
+import type { Release, RunningReleaseState } from '../../core/config.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 
 const maxNodesOrZones = 100_000
+const maxNameLength = 253
 
-const nameField = createStringFormatSchema(
+/** Matches a chart version with or without its patch number, such as `0.24` or `0.24.1`. */
+const chartVersionPattern = /^\d{1,3}\.\d{1,4}(\.\d{1,4})?$/
+
+const nameSchema = createStringFormatSchema(
   'a string of at most 253 characters',
-  (input) => input.length <= 253,
+  (text) => text.length <= maxNameLength,
 )
-const kubernetesVersionField = createStringFormatSchema(
+const kubeVersionSchema = createStringFormatSchema(
   'a Kubernetes version such as 1.35',
-  (input) => parseKubeVersion(input) !== null,
+  (text) => parseKubeVersion(text) !== null,
 )
-const runningChartField = createStringFormatSchema('a chart version such as 0.24', (input) =>
-  /^\d{1,3}\.\d{1,4}(\.\d{1,4})?$/.test(stripVersionPrefix(input)),
+const runningVersionSchema = createStringFormatSchema('a chart version such as 0.24', (text) =>
+  chartVersionPattern.test(stripVersionPrefix(text)),
 )
 
 const defaultRelease = defaultConfig.release
 
-/** A line of `lint --batch`. */
-const lintRequest = createObjectSchema({
+const lintRequestSchema = createObjectSchema({
   chart: chartVersionSchema,
-  kubeVersion: withDefaultNull(kubernetesVersionField),
+  kubeVersion: withDefaultNull(kubeVersionSchema),
+  /** The text of a values file. */
   values: withDefaultValue(stringSchema, ''),
   release: withDefaultValue(
     createObjectSchema({
-      name: withDefaultNull(nameField),
-      namespace: withDefaultValue(nameField, defaultRelease.namespace),
+      name: withDefaultNull(nameSchema),
+      namespace: withDefaultValue(nameSchema, defaultRelease.namespace),
       isUpgrade: withDefaultValue(booleanSchema, defaultRelease.isUpgrade),
     }),
     {},
   ),
   cluster: withDefaultValue(
     createObjectSchema({
+      /** The purpose of the virtual cluster, such as production. */
       intent: withDefaultNull(createEnumSchema(optionValues.purpose)),
       platform: withDefaultNull(createEnumSchema(optionValues.platform)),
       nodes: withDefaultNull(createCountSchema(maxNodesOrZones)),
       zones: withDefaultNull(createCountSchema(maxNodesOrZones)),
       licence: withDefaultNull(createEnumSchema(optionValues.licence)),
+      /** The release that runs now, if the request describes an upgrade. */
       previous: withDefaultNull(
-        createObjectSchema({ chart: runningChartField, values: withDefaultValue(valuesInputSchema, {}) }),
+        createObjectSchema({ chart: runningVersionSchema, values: withDefaultValue(valuesInputSchema, {}) }),
       ),
     }),
     {},
   ),
 })
-type Request = SchemaOutput<typeof lintRequest>
+type Request = SchemaOutput<typeof lintRequestSchema>
 
-type LintError = Pick<LineProblem, 'kind' | 'message'>
+type RequestError = Pick<LineProblem, 'kind' | 'message'>
 
-/** The findings, or an error. */
-type LintAnswer = { readonly findings: readonly FindingJson[] | Json } | { readonly error: LintError }
+type LintAnswer = { readonly findings: Json } | { readonly error: RequestError }
 
-/** Checks each line of a batch. */
-export const lintLines = (lines: readonly string[]): Promise<string> =>
-  answerEach(lines, { type: lintRequest, answer: lintConfiguration })
+type RunningReleaseResult =
+  | { readonly ok: true; readonly runningRelease: RunningReleaseState | null }
+  | { readonly ok: false; readonly error: RequestError }
 
-/**
- * Checks one configuration. It does not use `runLint`, because a batch has no folders, host facts or team's
- * file.
- */
-async function lintConfiguration(request: Request): Promise<LintAnswer> {
-  // Read the host cluster, the release that is deployed now (`previous`), and the chart versions.
-  const { previous: running, intent, ...facts } = request.cluster
-  const previous = running && readPrevious(running)
-  // Only an error has a `kind`.
-  if (previous && 'kind' in previous) return { error: previous }
-  const chart = await loadBuiltInChart(request.chart)
-  if (!chart) return { error: { kind: 'schema', message: describeUnknownChart(request.chart) } }
-  const cluster = { ...facts, ...toPurposeFields(intent), kubeVersion: request.kubeVersion, previous }
-  const version = previous ? { ...chart, runningChart: await loadBuiltInChart(previous.chart) } : chart
-
-  // Import the values. Without a name in the request, use the one that their selectors expect.
-  const { values: text, release: requestedRelease } = request
-  const release = { ...requestedRelease, name: requestedRelease.name ?? defaultRelease.name }
-  const imported = await readInput(text, {
-    release: release.name,
-    chart: findNearestMinor(version),
-    shouldReadLikeHelm: true,
-  })
-  const releaseContext = {
-    chart: version.catalog.minor,
-    release:
-      imported.ok && requestedRelease.name === null
-        ? renameToMatchSelectors(imported.values, release)
-        : release,
-    cluster,
-  }
-
-  // Check the values, and hide their secrets in the findings.
-  const verdict = checkValues(imported, releaseContext, version, { files: [{ name: '', text }], team: null })
-  const secrets = new KnownSecrets()
-    .add(text)
-    .add(imported.ok ? imported.values : {})
-    .add(previous?.values ?? {})
-  const findings = toFindingsJson(verdict.findings, { config: verdict.config, version, secrets })
-  if (findings.length === 0 || secrets.isEmpty()) return { findings }
-  return { findings: secrets.hideInJson(findings as unknown as Json) }
+/** Checks each line of a batch, and returns one line of JSON for each. */
+export function lintLines(lines: readonly string[]): Promise<string> {
+  return answerEach(lines, { type: lintRequestSchema, answer: answerLintRequest })
 }
 
-/** Reads the running configuration of a request. Returns an error if its values cannot be used. */
-function readPrevious(
-  previous: NonNullable<Request['cluster']['previous']>,
-): RunningReleaseState | LintError {
-  const parsed = parseValuesInput(previous.values)
-  if (!parsed.ok) return { kind: 'yaml', message: `cluster.previous.values: ${parsed.message}` }
-  if (!areValuesWithinLimits(parsed.values))
-    return { kind: 'schema', message: 'cluster.previous.values is too large or too deeply nested.' }
-  const version = stripVersionPrefix(previous.chart)
-  // The minor version: `0.24.1` becomes `0.24`.
-  const chart = version.split('.', 2).join('.')
-  return { chart, values: parsed.values, ...(version !== chart && { version }) }
+/** This does not use `runLint`, because a batch has no folders, no output of kubectl and no team's file. */
+async function answerLintRequest(request: Request): Promise<LintAnswer> {
+  const parseResult = parseRunningRelease(request.cluster.previous)
+  if (!parseResult.ok) return { error: parseResult.error }
+  const { runningRelease } = parseResult
+
+  const requestedChart = await loadBuiltInChart(request.chart)
+  if (!requestedChart) return { error: { kind: 'schema', message: describeUnknownChart(request.chart) } }
+  const chart = runningRelease
+    ? { ...requestedChart, runningChart: await loadBuiltInChart(runningRelease.chart) }
+    : requestedChart
+  return { findings: await listRedactedFindings(request, chart, runningRelease) }
+}
+
+async function listRedactedFindings(
+  request: Request,
+  chart: LoadedChart,
+  runningRelease: RunningReleaseState | null,
+): Promise<Json> {
+  const valuesText = request.values
+  const { importResult, release } = await importValues(request, chart)
+  const { previous: _, intent: purpose, ...hostCluster } = request.cluster
+  const cluster = {
+    ...hostCluster,
+    ...toPurposeFields(purpose),
+    kubeVersion: request.kubeVersion,
+    previous: runningRelease,
+  }
+  const { config, findings } = checkValues(
+    importResult,
+    { chart: chart.catalog.minor, release, cluster },
+    chart,
+    {
+      files: [{ name: '', text: valuesText }],
+      team: null,
+    },
+  )
+
+  const secrets = new KnownSecrets()
+    .add(valuesText)
+    .add(importResult.ok ? importResult.values : {})
+    .add(runningRelease?.values ?? {})
+  // The cast is needed because TypeScript does not accept an interface as `Json`.
+  const findingsJson = toFindingsJson(findings, { config, version: chart, secrets }) as unknown as Json
+  const hasNothingToHide = findings.length === 0 || secrets.isEmpty()
+  return hasNothingToHide ? findingsJson : secrets.hideInJson(findingsJson)
+}
+
+/**
+ * Imports the values, and decides the name of the release. If the request has no name, it is the one that the
+ * label selectors in the values expect, or else the default.
+ */
+async function importValues(
+  request: Request,
+  chart: LoadedChart,
+): Promise<{ readonly importResult: ImportResult; readonly release: Release }> {
+  const requestedName = request.release.name
+  const release = { ...request.release, name: requestedName ?? defaultRelease.name }
+  const importResult = await readInput(request.values, {
+    release: release.name,
+    chart: findNearestMinor(chart),
+    shouldReadLikeHelm: true,
+  })
+  if (requestedName !== null || !importResult.ok) return { importResult, release }
+  return { importResult, release: renameToMatchSelectors(importResult.values, release) }
+}
+
+function parseRunningRelease(previous: Request['cluster']['previous']): RunningReleaseResult {
+  if (!previous) return { ok: true, runningRelease: null }
+  const parseResult = parseValuesInput(previous.values)
+  if (!parseResult.ok) {
+    return { ok: false, error: { kind: 'yaml', message: `cluster.previous.values: ${parseResult.message}` } }
+  }
+  const { values } = parseResult
+  if (!areValuesWithinLimits(values)) {
+    const message = 'cluster.previous.values is too large or too deeply nested.'
+    return { ok: false, error: { kind: 'schema', message } }
+  }
+  // For example, `v0.24.1` gives the version `0.24.1` and the minor `0.24`.
+  const chartVersion = stripVersionPrefix(previous.chart)
+  const chartMinor = chartVersion.split('.', 2).join('.')
+  if (chartVersion === chartMinor) return { ok: true, runningRelease: { chart: chartMinor, values } }
+  return { ok: true, runningRelease: { chart: chartMinor, values, version: chartVersion } }
 }

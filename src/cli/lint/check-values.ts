@@ -1,9 +1,9 @@
 import {
+  type DeriveOptions,
   allUnsureAnswerIds,
   type AnsweredCheck,
   getCatalogOfExactVersion,
   getLatestPatchCatalog,
-  type ConfigField,
   defaultConfig,
   type Finding,
   type Fix,
@@ -11,72 +11,22 @@ import {
   type HostCheck,
   isPathPrefix,
   type LoadedChart,
-  parseKubeVersion,
   type Path,
   severities,
-  type Severity,
 } from '../../core/index.ts'
-import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
 import { type Team, buildTeamCheck } from '../../core/checks/team/index.ts'
 import { createCliEnvironment } from '../command.ts'
-import { UsageError } from '../usage-error.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamRules } from '../team-file.ts'
-import { type FixContext, type FixJson, toFixJson } from './fix-json.ts'
 import { type SurroundingFiles, describeSurroundings } from './surroundings.ts'
 import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
-import type { LoadedRelease } from '../load-release.ts'
-import type { HostOptions } from '../options/common.ts'
-import type { ClusterPurpose, Config, StatedClusterFacts } from '../../core/config.ts'
+import type { ReleaseContext } from './release-context.ts'
+import type { Config } from '../../core/config.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
-
-/** A finding in JSON output. */
-export interface FindingJson {
-  readonly rule: string
-  readonly severity: Severity
-  /**
-   * The most relevant path in the values; empty if the finding is about the whole file, the release or the
-   * host cluster.
-   */
-  readonly path: Path
-  /** The subject of the finding, if it is not about values. */
-  readonly field?: ConfigField
-  readonly message: string
-  readonly fix: FixJson | null
-}
-
-/**
- * Maximum total characters of the fixed files in one JSON result. Each finding carries a whole fixed file,
- * and a long generated file can repeat a mistake thousands of times.
- */
-const maxFixedCharacters = 16 * 1024 * 1024
-
-/**
- * Converts findings to their JSON form, in the same order. Once `maxFixedCharacters` is used up, fixes have
- * no `values`.
- */
-export function toFindingsJson(findings: readonly Finding[], context: FixContext): readonly FindingJson[] {
-  let remainingCharacters = maxFixedCharacters
-  return findings.map(({ rule, severity, paths, configField, message, fix }) => {
-    const json = fix ? toFixJson(fix, context, remainingCharacters > 0) : null
-    remainingCharacters -= json?.values?.length ?? 0
-    return {
-      rule,
-      severity,
-      path: paths[0] ?? [],
-      ...(configField && { field: configField }),
-      message,
-      fix: json,
-    }
-  })
-}
-
-/** The parts of a configuration other than the values: chart version, release and host cluster. */
-type ReleaseContext = Pick<Config, 'chart' | 'release' | 'cluster'> & Partial<Pick<Config, 'host'>>
 
 export interface LintVerdict {
   /** Null if the text cannot be read. */
@@ -88,93 +38,81 @@ export interface LintVerdict {
   readonly answers: readonly AnsweredCheck[]
 }
 
-/** The places where findings can be accepted: comments in the values files, and the team's rules. */
+/** Both can accept findings: the team in its own file, and the values files in comments. */
 export interface AcceptanceSources extends SurroundingFiles {
   readonly team: Team | null
 }
 
-/** Combines the team's rules with the comments in `files` that accept findings. */
-export const createTeamCheck = (
-  { locateValue }: ImportedRelease,
-  { files, team }: AcceptanceSources,
-): ReturnType<typeof buildTeamCheck> => buildTeamCheck(team, { files, find: locateValue })
+interface CheckOptions extends AcceptanceSources {
+  /** Which of the release's name and namespace are only examples, and must not appear in findings. */
+  readonly assumedNames?: UnknownRelease
+}
+
+/**
+ * Rules whose errors become warnings for values converted from the format before 0.20. They concern only the
+ * new chart: its schema, the settings that the conversion writes, and the probes of its etcd.
+ */
+const newChartRuleIds = new Set([
+  'value-key-unknown',
+  'sync-namespaces',
+  'volume-snapshot-pair',
+  'etcd-image-too-old',
+])
+
+/** The patch is empty because the values stay the same: saving the file again is what repairs it. */
+const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
+
+/** Matches the end of a chart version, such as `.1` in `0.36.1`. */
+const patchNumberPattern = /\.\d+$/
 
 /**
  * Checks the values of a file and returns the findings, errors first. Unreadable text is a finding as well.
  */
 export function checkValues(
-  imported: ImportResult,
-  releaseContext: ReleaseContext,
-  version: LoadedChart,
-  context: AcceptanceSources = { files: [], team: null },
-  unknownNames: UnknownRelease = null,
+  importResult: ImportResult,
+  configWithoutValues: ReleaseContext,
+  chart: LoadedChart,
+  options: CheckOptions = { files: [], team: null },
 ): LintVerdict {
-  if (imported.ok) {
-    const isUpgrade = releaseContext.release.isUpgrade || isInstalled(imported)
-    const release = { ...releaseContext.release, isUpgrade }
-    const cluster = {
-      ...releaseContext.cluster,
-      ...(imported.installer && { tool: imported.installer.tool }),
-    }
-    const config = {
-      ...defaultConfig,
-      ...releaseContext,
-      release,
-      cluster: imported.installer?.tracksDigest ? { ...cluster, tracksDigest: true } : cluster,
-      overrides: imported.values,
-      confirmedChecks: allUnsureAnswerIds,
-    }
-    const surroundings = describeSurroundings(imported, context)
-    const { findings, manualHostChecks, hostCheckResults } = deriveWithoutAssumedNames(
-      config,
-      selectPatchRelease(version, imported.exactChartVersion),
-      {
-        ...createCliEnvironment(),
-        ...surroundings,
-        // How each value is spelled in the file, such as `1.30` or `"1.30"`.
-        findScalarSpelling: imported.findSpelling,
-        valuesFileText: imported.valuesFileText,
-        hasVclusterPlatform: imported.kind === 'platform',
-        convertedFromDistro: imported.convertedFromDistro,
-        team: createTeamCheck(imported, context),
-      },
-      unknownNames,
-    )
-    const softened = findings.map((finding) =>
-      softenIfUnseen(finding, imported, surroundings.unreadablePaths),
-    )
-    return {
-      config,
-      findings: addFileFindings(imported, softened, context.team),
-      checks: manualHostChecks,
-      answers: hostCheckResults,
-    }
+  if (!importResult.ok) {
+    const fileFinding = toFileFinding({ kind: 'unreadable', ...importResult })
+    return { config: null, findings: applyTeamRules([fileFinding], options.team), checks: [], answers: [] }
   }
+  const config = buildConfig(importResult, configWithoutValues)
+  const exactChart = selectExactChartVersion(chart, importResult.exactChartVersion)
+  const environment = buildRuleEnvironment(importResult, options)
+  const ruleResults = deriveWithoutAssumedNames(config, exactChart, environment, options.assumedNames ?? null)
+  const valueFindings = ruleResults.findings.map((finding) =>
+    downgradeIfPossiblySet(finding, importResult, environment.unreadablePaths ?? []),
+  )
   return {
-    config: null,
-    findings: applyTeamRules(toFileFindings({ kind: 'unreadable', ...imported }), context.team),
-    checks: [],
-    answers: [],
+    config,
+    findings: addFileFindings(importResult, valueFindings, options.team),
+    checks: ruleResults.manualHostChecks,
+    answers: ruleResults.hostCheckResults,
   }
 }
 
-/**
- * Downgrades an error about an unset setting to a warning if values that we cannot read may set it.
- * @param unseen the paths that encrypted values or other files may set
- */
-function softenIfUnseen(finding: Finding, { values }: ImportedRelease, unseen: readonly Path[]): Finding {
-  const {
-    severity,
-    paths: [path],
-    teamName,
-    message,
-  } = finding
-  const isBuiltInError = severity === 'error' && teamName === undefined
-  if (!isBuiltInError || !path) return finding
-  const isSet = getAtPath(values, path) !== undefined
-  if (isSet) return finding
-  if (!unseen.some((place) => isPathPrefix(place, path) || isPathPrefix(path, place))) return finding
-  return { ...finding, severity: 'warning', message: `${message} Values that are not checked may set it.` }
+/** Completes a configuration with the imported values, and with what the file tells about its installer. */
+function buildConfig(importedRelease: ImportedRelease, configWithoutValues: ReleaseContext): Config {
+  const { release, cluster } = configWithoutValues
+  return {
+    ...defaultConfig,
+    ...configWithoutValues,
+    release: { ...release, isUpgrade: release.isUpgrade || isInstalled(importedRelease) },
+    cluster: addInstaller(cluster, importedRelease),
+    overrides: importedRelease.values,
+    // The page asks about unknown facts of the host cluster. Here nobody can be asked, so all answers are
+    // "not sure".
+    confirmedChecks: allUnsureAnswerIds,
+  }
+}
+
+function addInstaller(cluster: Config['cluster'], { installer }: ImportedRelease): Config['cluster'] {
+  if (!installer) return cluster
+  // This is set if Flux appends the digest of an OCIRepository to the chart version.
+  if (installer.tracksDigest) return { ...cluster, tool: installer.tool, tracksDigest: true }
+  return { ...cluster, tool: installer.tool }
 }
 
 /**
@@ -183,130 +121,128 @@ function softenIfUnseen(finding: Finding, { values }: ImportedRelease, unseen: r
  */
 export function isInstalled({ kind, installer, valuesOrigin }: ImportedRelease): boolean {
   const isValuesFile = ['values', 'legacy-values'].includes(kind)
-  // `origin.at` is the key below which a wrapper chart has the values.
+  // A wrapper chart has the values below a key, instead of at the top level.
   const isInWrapperChart = (valuesOrigin?.valuesPath.length ?? 0) > 0
   return installer !== null || !isValuesFile || isInWrapperChart
 }
 
 /**
- * Switches to the patch release that the file states, such as `0.36.0`, because some settings and defects
- * depend on it. Keeps `version` if the user asked for another minor version, or for a patch release other
+ * Switches to the exact version that the file states, such as `0.36.0`, because some settings and defects
+ * depend on it. It keeps the chart if the user asked for another minor version, or for an exact version other
  * than the latest.
  */
-function selectPatchRelease(version: LoadedChart, statedVersion: string | null): LoadedChart {
-  const statedMinor = statedVersion?.replace(/\.\d+$/, '')
-  if (statedVersion === null || statedMinor !== version.catalog.minor) return version
-  const isLatestPatch = version.catalog === getLatestPatchCatalog(version.catalog)
-  return isLatestPatch
-    ? { ...version, catalog: getCatalogOfExactVersion(version.catalog, statedVersion) }
-    : version
+function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
+  if (statedVersion === null) return chart
+  const statedMinor = statedVersion.replace(patchNumberPattern, '')
+  if (statedMinor !== chart.catalog.minor) return chart
+  const isLatestOfMinor = chart.catalog === getLatestPatchCatalog(chart.catalog)
+  if (!isLatestOfMinor) return chart
+  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, statedVersion) }
 }
 
-/**
- * Adds findings about the files themselves, such as text that Helm cannot read, to the findings about their
- * values. Errors come first.
- */
-export function addFileFindings(
-  imported: ImportedRelease,
-  findings: readonly Finding[],
-  team: Team | null,
-): readonly Finding[] {
-  const remarks = listFileRemarks(imported)
-    .flatMap(toFileFindings)
-    .map((finding) => (finding.severity === 'error' ? { ...finding, fix: resaveFix } : finding))
-  const fileFindings = applyTeamRules(remarks, team)
-  return sortErrorsFirst([
-    ...fileFindings,
-    ...(imported.convertedFromDistro === null ? findings : findings.map(softenAfterConversion)),
-  ])
-}
-
-export const sortErrorsFirst = (findings: readonly Finding[]): readonly Finding[] =>
-  severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity))
-
-/**
- * Rules whose errors become warnings for values converted from the format before 0.20. They concern only the
- * new chart: its schema, the settings that the conversion writes, and the probes of its etcd.
- */
-const newChartRules = new Set([
-  'value-key-unknown',
-  'sync-namespaces',
-  'volume-snapshot-pair',
-  'etcd-image-too-old',
-])
-
-const softenAfterConversion = (finding: Finding): Finding =>
-  finding.severity !== 'error' || !newChartRules.has(finding.rule) || finding.teamName !== undefined
-    ? finding
-    : {
-        ...finding,
-        severity: 'warning',
-        message: `After the conversion from the old format: ${finding.message}`,
-      }
-
-/** The patch is empty because the values stay the same: saving the file again is what repairs it. */
-const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
-
-/** Converts a remark about a file to a finding. A mere note gives none. */
-function toFileFindings({
-  kind,
-  message,
-  line = 1,
-  column = 1,
-  file,
-  path,
-}: FileRemark & { readonly column?: number }): readonly Finding[] {
-  if (kind === 'note') return []
-  const rule = fileRules[kind]
-  const place = { line, column, ...(file !== undefined && { file }) }
-  return [
-    {
-      ...getRuleFields(rule),
-      severity: rule.severity,
-      paths: path ? [path] : [],
-      message,
-      filePosition: place,
-    },
-  ]
-}
-
-type SettingOptions = HostOptions & { readonly upgrade?: boolean | undefined }
-
-/**
- * Builds the release and host cluster from the options. Omitted options are taken from the host `facts`.
- * @throws UsageError
- */
-export function readReleaseContext(
-  options: SettingOptions,
-  { chart, release }: Pick<LoadedRelease, 'chart' | 'release'>,
-  facts: HostFacts | null = null,
-): ReleaseContext {
-  const hostCluster = facts && summariseHostCluster(facts)
-  const { upgrade: isUpgrade = false, purpose = null, platform, licence = null } = options
-  const kubeVersion = options.kubeVersion ?? hostCluster?.kubeVersion ?? null
-  if (kubeVersion !== null && !parseKubeVersion(kubeVersion))
-    throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
+/** Collects what the rules need to know about the files, beyond the values in them. */
+function buildRuleEnvironment(
+  importedRelease: ImportedRelease,
+  teamAndFiles: AcceptanceSources,
+): DeriveOptions {
   return {
-    chart: chart.catalog.minor,
-    release: { ...release, isUpgrade },
-    host: facts,
-    cluster: {
-      ...toPurposeFields(purpose),
-      platform: platform ?? hostCluster?.platform ?? null,
-      kubeVersion,
-      nodes: options.nodes ?? hostCluster?.nodes ?? null,
-      zones: options.zones ?? hostCluster?.zones ?? null,
-      licence,
-      previous: null,
-    },
+    ...createCliEnvironment(),
+    ...describeSurroundings(importedRelease, teamAndFiles),
+    // This tells how each value is spelled in the file, such as `1.30` or `"1.30"`.
+    findScalarSpelling: importedRelease.findSpelling,
+    valuesFileText: importedRelease.valuesFileText,
+    hasVclusterPlatform: importedRelease.kind === 'platform',
+    convertedFromDistro: importedRelease.convertedFromDistro,
+    team: createTeamCheck(importedRelease, teamAndFiles),
+  }
+}
+
+/** Combines the team's rules with the comments in `files` that accept findings. */
+export function createTeamCheck(
+  { locateValue }: ImportedRelease,
+  { files, team }: AcceptanceSources,
+): ReturnType<typeof buildTeamCheck> {
+  return buildTeamCheck(team, { files, find: locateValue })
+}
+
+/**
+ * Downgrades an error about an unset setting to a warning if values that we cannot read, such as encrypted
+ * ones, may set it.
+ */
+function downgradeIfPossiblySet(
+  finding: Finding,
+  { values }: ImportedRelease,
+  unreadablePaths: readonly Path[],
+): Finding {
+  const [path] = finding.paths
+  if (!isBuiltInError(finding) || !path) return finding
+  const isSet = getAtPath(values, path) !== undefined
+  if (isSet) return finding
+  const isPossiblySet = unreadablePaths.some(
+    (unreadablePath) => isPathPrefix(unreadablePath, path) || isPathPrefix(path, unreadablePath),
+  )
+  if (!isPossiblySet) return finding
+  return {
+    ...finding,
+    severity: 'warning',
+    message: `${finding.message} Values that are not checked may set it.`,
   }
 }
 
 /**
- * Returns the `Cluster` fields for `--purpose`. If `intent` is null, the purpose stays unconfirmed, and is
- * inferred from the values.
+ * Adds findings about the files themselves, such as text that Helm cannot read, to the findings about their
+ * values. Errors come first, and some are downgraded if the values were converted from the old format.
  */
-export const toPurposeFields = (
-  intent: ClusterPurpose | null,
-): Pick<StatedClusterFacts, 'intent' | 'confirmed'> =>
-  intent === null ? { intent: defaultConfig.cluster.intent } : { intent, confirmed: ['purpose'] }
+export function addFileFindings(
+  importedRelease: ImportedRelease,
+  valueFindings: readonly Finding[],
+  team: Team | null,
+): readonly Finding[] {
+  const fileFindings = applyTeamRules(listFileFindings(importedRelease), team)
+  const isConverted = importedRelease.convertedFromDistro !== null
+  const adjustedFindings = isConverted ? valueFindings.map(downgradeAfterConversion) : valueFindings
+  return sortErrorsFirst([...fileFindings, ...adjustedFindings])
+}
+
+export function sortErrorsFirst(findings: readonly Finding[]): readonly Finding[] {
+  return severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity))
+}
+
+function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] {
+  const findings: Finding[] = []
+  for (const remark of listFileRemarks(importedRelease)) {
+    const isOnlyInformation = remark.kind === 'note'
+    if (isOnlyInformation) continue
+    const finding = toFileFinding(remark)
+    findings.push(finding.severity === 'error' ? { ...finding, fix: resaveFix } : finding)
+  }
+  return findings
+}
+
+/** Converts a remark about an unreadable file or an ignored key to a finding. */
+function toFileFinding(remark: FileRemark & { readonly column?: number }): Finding {
+  const { kind, message, line = 1, column = 1, file, path } = remark
+  const rule = kind === 'unreadable' ? fileRules.unreadable : fileRules.ignored
+  return {
+    ...getRuleFields(rule),
+    severity: rule.severity,
+    paths: path ? [path] : [],
+    message,
+    filePosition: file === undefined ? { line, column } : { line, column, file },
+  }
+}
+
+function downgradeAfterConversion(finding: Finding): Finding {
+  const isErrorOfNewChart = isBuiltInError(finding) && newChartRuleIds.has(finding.rule)
+  if (!isErrorOfNewChart) return finding
+  return {
+    ...finding,
+    severity: 'warning',
+    message: `After the conversion from the old format: ${finding.message}`,
+  }
+}
+
+/** An error that a team has asked for is never downgraded. */
+function isBuiltInError({ severity, teamName }: Finding): boolean {
+  return severity === 'error' && teamName === undefined
+}

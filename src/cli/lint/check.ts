@@ -2,8 +2,12 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { listFileRemarks } from '../remarks.ts'
-import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
-import { checkValues, readReleaseContext } from './check-values.ts'
+import { addTeamDefaults } from '../team-options.ts'
+import { loadTeamFile, type TeamFile } from '../team-file.ts'
+import type { NamedFile } from '../../repositories/index.ts'
+import type { HostFactsLoader } from '../host-files.ts'
+import { type AcceptanceSources, checkValues } from './check-values.ts'
+import { type ReleaseContext, readReleaseContext } from './release-context.ts'
 import type { Fixable } from './repair.ts'
 import type { CheckedConfiguration } from './report.ts'
 import type { LintTarget } from './folder-targets.ts'
@@ -29,137 +33,157 @@ export interface LintRequest
       'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromFolder' | 'alreadyReadFile'
     > {
   /** The files of a repository that contain its values. */
-  readonly sources?: LintTarget['sources']
+  readonly sources?: readonly NamedFile[] | undefined
   /** All files of the folder in which it was found. */
-  readonly folder?: LintTarget['folder']
-  /** Files that are not evaluated may add values. */
+  readonly folder?: readonly NamedFile[] | undefined
+  /** Whether files that are not evaluated may add values. */
   readonly isPartial?: boolean
   /** Reads the files of `--cluster`, once for all configurations. */
-  readonly openFacts: NonNullable<LintInput['openFacts']>
+  readonly openFacts: HostFactsLoader
 }
 
-/** Reads one configuration, and finds its problems with the rules and defaults of its team. */
-export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<CheckedFile> {
-  const team = await loadTeamFile(io, request, request.file?.[0])
-  const options = addTeamDefaults(request, 'lint', team)
-  const loaded = await loadRelease(io, options, defaultConfig.release)
-  const { inputFiles, importResult, chart } = loaded
-  // Only notes are printed here. Other remarks about the file become findings.
-  if (importResult.ok)
-    printRemarks(
-      io,
-      inputFiles,
-      listFileRemarks(isFromFolderScan(options) ? dropConversionNotes(importResult) : importResult).filter(
-        ({ kind }) => kind === 'note',
-      ),
-    )
-  const { name } = inputFiles[0] ?? emptyValuesFile
-  // `parts` are the files to which the input refers, such as that of a ConfigMap.
-  const files = [
-    ...inputFiles,
-    ...loaded.referencedFiles,
-    ...(options.sources ?? []).filter((file) => file.name !== name),
-  ]
-  const context = { files, team: team?.team ?? null, isPartial: request.isPartial, folder: request.folder }
-  const facts = await options.openFacts(options.cluster, options.file)
-  // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of
-  // a placeholder.
-  const unknownNames = facts ? null : findUnknownNames(loaded)
-  const verdict = checkValues(
-    importResult,
-    confirmDefaultName(readReleaseContext(options, loaded, facts), loaded),
-    chart,
-    context,
-    unknownNames,
-  )
-  const { config } = verdict
-  const fixable =
-    importResult.ok && config
-      ? {
-          ...context,
-          importResult,
-          chart,
-          unknown: unknownNames,
-          failOn: options.failOn,
-          verdict: { ...verdict, config },
-        }
-      : null
-  return {
-    opened: loaded,
-    fixable,
-    name,
-    verdict,
-    chart: chart,
-    headerVersion: loaded.versionFromComment,
-    failOn: options.failOn,
-    find: importResult.ok ? importResult.locateValue : undefined,
-  }
-}
-
-/**
- * Drops the notes on how individual settings from before 0.20 were converted. They only matter to someone who
- * converts the file.
- */
-const dropConversionNotes = (imported: ImportedRelease): ImportedRelease =>
-  imported.convertedFromDistro === null
-    ? imported
-    : {
-        ...imported,
-        notes: imported.notes.filter(({ kind, path }) => kind !== 'changed' || path.length === 0),
-      }
-
-/**
- * Marks a release name from an option or a file as confirmed if it equals the default name, which would
- * otherwise count as assumed.
- */
-function confirmDefaultName(
-  releaseContext: ReturnType<typeof readReleaseContext>,
-  { defaultedFields }: LoadedRelease,
-): typeof releaseContext {
-  const { cluster } = releaseContext
-  if (defaultedFields.includes('name') || releaseContext.release.name !== defaultConfig.release.name)
-    return releaseContext
-  return { ...releaseContext, cluster: { ...cluster, confirmed: [...(cluster.confirmed ?? []), 'name'] } }
-}
-
-/**
- * `assumed` lists the names that neither an option nor a file gives. Returns null if the namespace is known.
- */
-function findUnknownNames({ defaultedFields }: LoadedRelease): UnknownRelease {
-  if (!defaultedFields.includes('namespace')) return null
-  return defaultedFields.includes('name') ? 'name-and-namespace' : 'namespace'
-}
-
-/** A configuration of a file with its findings, and what is needed to change the file. */
+/** A configuration with its findings, and what is needed to change its file. */
 export interface CheckedFile extends CheckedConfiguration {
   readonly opened: LoadedRelease
   /** Null if the configuration cannot be read. */
   readonly fixable: Fixable | null
 }
 
-/** Checks one of the virtual clusters that were found in files. */
+/** Checks one of the virtual clusters that were found in the files and folders on the command line. */
 export async function checkTarget(
   target: LintTarget,
   request: LintRequest,
   io: ReadingIo,
 ): Promise<CheckedFile> {
-  const { file, release, evaluated, inFolder, source, sources, folder, cluster } = target
-  // `isInstalled` is null in a part of the repository that was not evaluated. A plain values file there,
-  // without an installer, may be merged with other values files.
-  const isPartial = cluster?.isInstallerFound === null && inFolder?.installer === null
-  const result = await checkConfiguration(
-    {
-      ...request,
-      file: [file],
-      release,
-      releaseFromRepository: evaluated,
-      releaseFromFolder: inFolder,
-      alreadyReadFile: source,
-      sources,
-      folder,
-      isPartial,
-    },
-    io,
+  const targetRequest: LintRequest = {
+    ...request,
+    file: [target.file],
+    release: target.release,
+    releaseFromRepository: target.evaluated,
+    releaseFromFolder: target.inFolder,
+    alreadyReadFile: target.source,
+    sources: target.sources,
+    folder: target.folder,
+    isPartial: mayBeMergedWithOtherFiles(target),
+  }
+  const result = await checkConfiguration(targetRequest, io)
+  return { ...result, cluster: target.cluster }
+}
+
+/** A part of the repository that was not evaluated may install a plain values file together with others. */
+function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
+  const isInstallerSearchIncomplete = target.cluster?.isInstallerFound === null
+  const isPlainValuesFile = target.inFolder?.installer === null
+  return isInstallerSearchIncomplete && isPlainValuesFile
+}
+
+/** Reads one configuration, and finds its problems with the rules and defaults of its team. */
+export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<CheckedFile> {
+  const teamFile = await loadTeamFile(io, request, request.file?.[0])
+  const options = addTeamDefaults(request, 'lint', teamFile)
+  const loadedRelease = await loadRelease(io, options, defaultConfig.release)
+  printInformationalRemarks(io, loadedRelease, options)
+
+  const { cluster: hostFactFiles, file: valuesFiles, failOn } = options
+  const hostFacts = await options.openFacts(hostFactFiles, valuesFiles)
+  const configWithoutValues = confirmGivenName(
+    readReleaseContext(options, loadedRelease, hostFacts),
+    loadedRelease,
   )
-  return { ...result, cluster }
+  // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of
+  // a placeholder.
+  const assumedNames = hostFacts ? null : getAssumedNames(loadedRelease)
+  const teamAndFiles = collectTeamAndFiles(request, loadedRelease, teamFile)
+  const { importResult, chart } = loadedRelease
+  const verdict = checkValues(importResult, configWithoutValues, chart, { ...teamAndFiles, assumedNames })
+
+  const unfixableResult: CheckedFile = {
+    opened: loadedRelease,
+    fixable: null,
+    name: getMainFileName(loadedRelease),
+    verdict,
+    chart,
+    headerVersion: loadedRelease.versionFromComment,
+    failOn,
+    find: importResult.ok ? importResult.locateValue : undefined,
+  }
+  const { config } = verdict
+  if (!importResult.ok || !config) return unfixableResult
+  return {
+    ...unfixableResult,
+    fixable: {
+      ...teamAndFiles,
+      importResult,
+      chart,
+      unknown: assumedNames,
+      failOn,
+      verdict: { ...verdict, config },
+    },
+  }
+}
+
+function collectTeamAndFiles(
+  request: LintRequest,
+  loadedRelease: LoadedRelease,
+  teamFile: TeamFile | null,
+): AcceptanceSources {
+  const mainFileName = getMainFileName(loadedRelease)
+  const otherRepositoryFiles = (request.sources ?? []).filter((file) => file.name !== mainFileName)
+  return {
+    files: [...loadedRelease.inputFiles, ...loadedRelease.referencedFiles, ...otherRepositoryFiles],
+    team: teamFile?.team ?? null,
+    isPartial: request.isPartial,
+    folder: request.folder,
+  }
+}
+
+function getMainFileName({ inputFiles }: LoadedRelease): string {
+  const mainFile = inputFiles[0] ?? emptyValuesFile
+  return mainFile.name
+}
+
+/** Prints what the import has to say on standard error, except for the problems, which become findings. */
+function printInformationalRemarks(
+  io: ReadingIo,
+  { inputFiles, importResult }: LoadedRelease,
+  request: LintRequest,
+): void {
+  if (!importResult.ok) return
+  const importedRelease = isFromFolderScan(request) ? dropConversionDetails(importResult) : importResult
+  const remarks = listFileRemarks(importedRelease).filter(({ kind }) => kind === 'note')
+  printRemarks(io, inputFiles, remarks)
+}
+
+/**
+ * Drops the messages on how individual settings from before 0.20 were converted. They only matter to someone
+ * who converts the file.
+ */
+function dropConversionDetails(importedRelease: ImportedRelease): ImportedRelease {
+  if (importedRelease.convertedFromDistro === null) return importedRelease
+  const notes = importedRelease.notes.filter(({ kind, path }) => {
+    const isAboutConvertedSetting = kind === 'changed' && path.length > 0
+    return !isAboutConvertedSetting
+  })
+  return { ...importedRelease, notes }
+}
+
+/**
+ * The rules take the default release name for an example, unless it is confirmed. So confirm it if an option
+ * or a file really gives that name.
+ */
+function confirmGivenName(config: ReleaseContext, { defaultedFields }: LoadedRelease): ReleaseContext {
+  const isNameGiven = !defaultedFields.includes('name')
+  const isSameAsDefault = config.release.name === defaultConfig.release.name
+  if (!isNameGiven || !isSameAsDefault) return config
+  const { cluster } = config
+  return { ...config, cluster: { ...cluster, confirmed: [...(cluster.confirmed ?? []), 'name'] } }
+}
+
+/**
+ * Tells which of the release's names neither an option nor a file gives. Returns null if the namespace is
+ * given.
+ */
+function getAssumedNames({ defaultedFields }: LoadedRelease): UnknownRelease {
+  if (!defaultedFields.includes('namespace')) return null
+  return defaultedFields.includes('name') ? 'name-and-namespace' : 'namespace'
 }

@@ -8,45 +8,55 @@ import { locateFindings, type LocatedFinding } from './locate.ts'
 // When `lint` checks a folder, it also says what it could not check. A gap is a part of the repository that
 // cannot be read or evaluated, such as a remote Kustomize base.
 
+/** A gap, with the team's rules that apply to its file. */
+type Gap = ImportProblem & { readonly team?: Team | null }
+
 /** How much of the folders was checked. */
 export interface Coverage {
   /** One entry for each file about vCluster, which says whether and how it was checked. */
   readonly fileOutcomes: readonly FileOutcome[]
-  /**
-   * The gaps that could hide or change a virtual cluster, each with the team's rules that apply to its file.
-   */
-  readonly gaps: readonly (ImportProblem & { readonly team?: Team | null })[]
+  /** The gaps that could hide or change a virtual cluster. */
+  readonly gaps: readonly Gap[]
   /** The number of gaps that have nothing to do with vCluster. */
   readonly otherGaps: number
-  /** No virtual cluster was checked in the whole run. */
+  /** Whether the whole run found no virtual cluster to check. */
   readonly isEmpty?: boolean
 }
 
-/**
- * Returns a finding for each gap, so that every output format names it. It is an error if a file is broken or
- * missing, or if nothing was checked, and otherwise a warning.
- */
+/** Returns a finding for each gap, so that every output format names it. */
 export function reportGaps(coverage: Coverage | null): readonly LocatedFinding[] {
-  const rule = fileRules.unchecked
-  return (coverage?.gaps ?? []).flatMap(({ file, line, column, message, isPossiblyValid, team = null }) => {
-    // `mayBeCorrect` marks a part that is not broken, but that we cannot evaluate.
-    const severity = isPossiblyValid && !coverage?.isEmpty ? 'warning' : rule.severity
-    const finding: Finding = {
-      ...getRuleFields(rule),
-      severity,
-      paths: [],
-      message,
-      filePosition: { line, column },
-    }
-    return locateFindings(file.name, applyTeamRules([finding], team), () => null)
+  if (!coverage) return []
+  return coverage.gaps.flatMap((gap) => {
+    const findings = applyTeamRules([createGapFinding(gap, coverage)], gap.team ?? null)
+    // The finding has its own line and column, so there is no value to look up in the file.
+    return locateFindings(gap.file.name, findings, () => null)
   })
 }
 
+/**
+ * A gap is an error if a file is broken or missing, or if nothing was checked. If we are merely unable to
+ * evaluate it, it is a warning.
+ */
+function createGapFinding({ line, column, message, isPossiblyValid }: Gap, coverage: Coverage): Finding {
+  const rule = fileRules.unchecked
+  const isTolerable = isPossiblyValid && !coverage.isEmpty
+  return {
+    ...getRuleFields(rule),
+    severity: isTolerable ? 'warning' : rule.severity,
+    paths: [],
+    message,
+    filePosition: { line, column },
+  }
+}
+
 /** Says how many files were checked, and how many were not. */
-export function describeCoverage({ fileOutcomes, otherGaps }: Coverage): string {
-  const { cluster, alone, unchecked, uninstalled } = countFileOutcomes(fileOutcomes)
-  const uninstalledNote =
-    uninstalled > 0 ? `; checked, but we did not find what installs them: ${uninstalled}` : ''
-  const others = otherGaps > 0 ? `parts without vCluster that are not evaluated: ${otherGaps}\n` : ''
-  return `${others}files about vCluster: ${cluster} checked as part of a virtual cluster, ${alone} checked alone, ${unchecked} not checked${uninstalledNote}\n`
+export function describeCoverage(coverage: Coverage): string {
+  const fileCounts = countFileOutcomes(coverage.fileOutcomes)
+  const withoutInstallerSuffix =
+    fileCounts.uninstalled > 0
+      ? `; checked, but we did not find what installs them: ${fileCounts.uninstalled}`
+      : ''
+  const unrelatedGapsLine =
+    coverage.otherGaps > 0 ? `parts without vCluster that are not evaluated: ${coverage.otherGaps}\n` : ''
+  return `${unrelatedGapsLine}files about vCluster: ${fileCounts.cluster} checked as part of a virtual cluster, ${fileCounts.alone} checked alone, ${fileCounts.unchecked} not checked${withoutInstallerSuffix}\n`
 }

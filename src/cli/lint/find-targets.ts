@@ -1,5 +1,5 @@
 import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
-import { type ValuesSource, importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
+import { importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
 import { type ReadingIo } from '../command.ts'
 import { readFolder, readSiblingFile } from '../read-files.ts'
 import type { Coverage } from './coverage.ts'
@@ -7,76 +7,8 @@ import type { LintTarget, LintTargets } from './folder-targets.ts'
 import type { PathOrText, NamedText } from '../read-input.ts'
 import { readPathOrText } from '../read-input.ts'
 
-/**
- * Finds the virtual clusters in the given files and folders. In a folder, files that are not about vCluster
- * are skipped, and a values file that another file refers to is checked together with that file.
- * @param skipsOthers `--skip-other-files`: also skip individually named files that are not about vCluster
- */
-export async function findTargets(
-  io: ReadingIo,
-  inputs: readonly PathOrText[],
-  skipsOthers = false,
-): Promise<LintTargets> {
-  const targets: (readonly LintTarget[])[] = []
-  const holders: (readonly ValuesSource[])[] = []
-  const coverages: Coverage[] = []
-  for (const path of inputs) {
-    const folderFiles = typeof path === 'string' ? await readFolder(io, path) : null
-    // Standard input can be read only once.
-    if (path === '-') targets.push([{ file: path }])
-    else if (folderFiles) {
-      const evaluated = await (await import('./folder-targets.ts')).findFolderTargets(folderFiles)
-      targets.push(evaluated.targets)
-      holders.push(evaluated.holders)
-      coverages.push(evaluated.coverage)
-    } else {
-      const file = await readPathOrText(io, path)
-      const { name } = file
-      const input = await importIfAboutVcluster(
-        file,
-        skipsOthers
-          ? { chartYamlText: await readSiblingFile(io, name, 'Chart.yaml') }
-          : { isNamedByUser: true },
-      )
-      if (input) targets.push(await findTargetsInFile(file, input))
-      else if (!skipsOthers || (await isBrokenValuesFile(io, file)))
-        targets.push([{ file: name, source: file }])
-    }
-  }
-  const coverage = {
-    fileOutcomes: coverages.flatMap(({ fileOutcomes }) => fileOutcomes),
-    gaps: coverages.flatMap(({ gaps }) => gaps),
-    otherGaps: coverages.reduce((sum, { otherGaps }) => sum + otherGaps, 0),
-    isEmpty: targets.flat().length === 0,
-  }
-  return {
-    targets: targets.flat(),
-    holders: holders.flat(),
-    coverage: coverages.length > 0 ? coverage : null,
-  }
-}
-
-/**
- * Whether an empty or not yet valid text is meant to be a values file. It tries to import a valid outline
- * with the same top-level keys. A text without keys gets `telemetry`, a key of vCluster.
- */
-export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile): Promise<boolean> {
-  const keys = new Set(text.match(/^[\w-]+:/gm))
-  const outline = [...(keys.size > 0 ? keys : ['telemetry:'])]
-    .map((key) => `${key} {enabled: true}\n`)
-    .join('')
-  const input = await importIfAboutVcluster(
-    { name, text: outline },
-    { chartYamlText: await readSiblingFile(io, name, 'Chart.yaml') },
-  )
-  return input?.ok === true && input.isValuesFile
-}
-
-async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boolean> {
-  if (!(await isMeantAsValues(io, file))) return false
-  const input = await readInput(file.text, { encoding: file.encoding, path: file.name })
-  return !input.ok && input.reason === 'unreadable'
-}
+// Finds the virtual clusters that `lint` has to check, its targets, in the files and folders on the command
+// line.
 
 /**
  * Checking a release parses its whole file again. A file with more releases than this is evaluated once, like
@@ -85,34 +17,142 @@ async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boole
 const maxSeparateReleases = 20
 
 /** Matches a reference to the chart: `chart: vcluster`, or an address that ends in `/vcluster`. */
-const chartReference = /chart"?: *["']?vcluster|\/vcluster["']?\r?$/m
+const chartReferencePattern = /chart"?: *["']?vcluster|\/vcluster["']?\r?$/gm
+/** Matches the key `sources` of an Argo CD Application, in YAML or JSON. */
+const argoSourcesKeyPattern = /\bsources"?:/
+/** Matches each key at the start of a line, such as `controlPlane:`. */
+const topLevelKeyPattern = /^[\w-]+:/gm
 
-function hasSeveralVclusterSources(text: string): boolean {
-  if (!/\bsources"?:/.test(text)) return false
-  const referenceCount = text.split(chartReference).length - 1
-  return referenceCount > 1
+/**
+ * In a folder, files that are not about vCluster are skipped, and a values file that another file refers to
+ * is checked together with that file.
+ * @param shouldSkipOtherFiles `--skip-other-files`: also skip individually named files that are not about
+ *   vCluster
+ */
+export async function findTargets(
+  io: ReadingIo,
+  filesAndFolders: readonly PathOrText[],
+  shouldSkipOtherFiles = false,
+): Promise<LintTargets> {
+  const results: LintTargets[] = []
+  for (const fileOrFolder of filesAndFolders) {
+    const folderFiles = typeof fileOrFolder === 'string' ? await readFolder(io, fileOrFolder) : null
+    if (folderFiles) {
+      results.push(await evaluateAsFolder(folderFiles))
+    } else {
+      const targets = await findFileTargets(io, fileOrFolder, shouldSkipOtherFiles)
+      results.push({ targets, holders: [], coverage: null })
+    }
+  }
+  return mergeResults(results)
+}
+
+function mergeResults(results: readonly LintTargets[]): LintTargets {
+  const targets = results.flatMap((result) => result.targets)
+  const valuesSources = results.flatMap((result) => result.holders)
+  const folderCoverages = results.map((result) => result.coverage).filter((coverage) => coverage !== null)
+  if (folderCoverages.length === 0) return { targets, holders: valuesSources, coverage: null }
+  const coverage: Coverage = {
+    fileOutcomes: folderCoverages.flatMap(({ fileOutcomes }) => fileOutcomes),
+    gaps: folderCoverages.flatMap(({ gaps }) => gaps),
+    otherGaps: folderCoverages.reduce((sum, folderCoverage) => sum + folderCoverage.otherGaps, 0),
+    isEmpty: targets.length === 0,
+  }
+  return { targets, holders: valuesSources, coverage }
+}
+
+/**
+ * The import is dynamic, because it loads the evaluators of all GitOps tools, which a single file rarely
+ * needs.
+ */
+async function evaluateAsFolder(files: readonly NamedFile[]) {
+  const { findFolderTargets } = await import('./folder-targets.ts')
+  return findFolderTargets(files)
+}
+
+async function findFileTargets(
+  io: ReadingIo,
+  pathOrText: PathOrText,
+  shouldSkipOtherFiles: boolean,
+): Promise<readonly LintTarget[]> {
+  // Standard input can be read only once, so that is left to the check itself.
+  if (pathOrText === '-') return [{ file: pathOrText }]
+  const file = await readPathOrText(io, pathOrText)
+  // Normally, the user's choice of a file counts as a sign that it is about vCluster. With
+  // `--skip-other-files` it does not, but a chart beside the file can be such a sign.
+  const importResult = shouldSkipOtherFiles
+    ? await importIfAboutVcluster(file, { chartYamlText: await readSiblingFile(io, file.name, 'Chart.yaml') })
+    : await importIfAboutVcluster(file, { isNamedByUser: true })
+  if (importResult) return listInstalledReleases(file, importResult)
+
+  const shouldCheckAnyway = !shouldSkipOtherFiles || (await isBrokenValuesFile(io, file))
+  return shouldCheckAnyway ? [{ file: file.name, source: file }] : []
 }
 
 /** Returns one target for each virtual cluster that a file installs. */
-async function findTargetsInFile(file: NamedText, input: ImportResult): Promise<readonly LintTarget[]> {
-  // An Argo CD Application may install vCluster from several `sources`. `readInput` reads only one, so
-  // evaluate the file like a folder.
+async function listInstalledReleases(
+  file: NamedText,
+  importResult: ImportResult,
+): Promise<readonly LintTarget[]> {
+  // With several virtual clusters, the import fails and lists their names as options to choose from.
+  const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
+  const releaseCount = hasSeveralReleases ? importResult.options.length : 1
+
+  // An Argo CD Application may install vCluster from several `sources`, of which the import reads only one.
+  // The full evaluation is used if it finds more.
   if (hasSeveralVclusterSources(file.text)) {
-    const { targets, coverage } = await (await import('./folder-targets.ts')).findFolderTargets([file])
-    const count = !input.ok && input.reason === 'several' ? input.options.length : 1
-    if (coverage.gaps.length === 0 && targets.length > count) return targets
+    const targets = await evaluateCompletely(file)
+    if (targets && targets.length > releaseCount) return targets
   }
-  // With several virtual clusters, the import fails and lists their names as `options`.
-  if (input.ok || input.reason !== 'several') return [{ file: file.name, source: file }]
-  if (input.options.length > maxSeparateReleases) {
-    const { targets, coverage } = await (await import('./folder-targets.ts')).findFolderTargets([file])
-    if (coverage.gaps.length === 0 && targets.length === input.options.length) return targets
+  if (!hasSeveralReleases) return [{ file: file.name, source: file }]
+
+  // Here the full evaluation only saves time, so it is used if it finds the same number of releases.
+  if (releaseCount > maxSeparateReleases) {
+    const targets = await evaluateCompletely(file)
+    if (targets?.length === releaseCount) return targets
   }
-  return input.options.map((release) => ({
+  return importResult.options.map((releaseName): LintTarget => ({
     file: file.name,
     source: file,
-    release,
+    release: releaseName,
     // A single file does not tell whether anything installs it.
-    cluster: { uniqueLabel: release, isInstallerFound: null },
+    cluster: { uniqueLabel: releaseName, isInstallerFound: null },
   }))
+}
+
+/** Evaluates a file as if it were a whole folder. Returns null if a part of it cannot be evaluated. */
+async function evaluateCompletely(file: NamedText): Promise<readonly LintTarget[] | null> {
+  const { targets, coverage } = await evaluateAsFolder([file])
+  return coverage.gaps.length === 0 ? targets : null
+}
+
+function hasSeveralVclusterSources(text: string): boolean {
+  if (!argoSourcesKeyPattern.test(text)) return false
+  const chartReferences = text.match(chartReferencePattern) ?? []
+  return chartReferences.length > 1
+}
+
+async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boolean> {
+  if (!(await isMeantAsValues(io, file))) return false
+  const importResult = await readInput(file.text, { encoding: file.encoding, path: file.name })
+  return !importResult.ok && importResult.reason === 'unreadable'
+}
+
+/**
+ * Whether an empty or not yet valid text is meant to be a values file. Such a text cannot be imported, so a
+ * valid stand-in is imported under the same file name.
+ */
+export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile): Promise<boolean> {
+  const chartYamlText = await readSiblingFile(io, name, 'Chart.yaml')
+  const importResult = await importIfAboutVcluster({ name, text: buildValidStandIn(text) }, { chartYamlText })
+  return importResult?.ok === true && importResult.isValuesFile
+}
+
+/**
+ * Builds valid YAML with the same top-level keys: the broken `sync: [` gives `sync: {enabled: true}`. A text
+ * without keys gets `telemetry`, a key of vCluster.
+ */
+function buildValidStandIn(text: string): string {
+  const keys = text.match(topLevelKeyPattern) ?? ['telemetry:']
+  return [...new Set(keys)].map((key) => `${key} {enabled: true}\n`).join('')
 }

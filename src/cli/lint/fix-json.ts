@@ -16,16 +16,16 @@ import type { Release, Config } from '../../core/config.ts'
 // The `fix` of a finding in the JSON output. It contains the whole fixed values file, unless that would
 // reveal a secret.
 
-/** Sets a value, or removes the key if there is none. */
+/** Sets the value at a path. Without `value`, it removes the key. */
 interface ValueEdit {
   readonly path: Path
   readonly value?: Json
 }
 
-/** A fix, with the values file after it, unless that would make the answer too long. */
 export interface FixJson {
   readonly kind: Fix['kind']
   readonly title: string
+  /** The text of the values file after the fix. It is missing if the output would become too long. */
   readonly values?: string
   /** `values` has placeholders for secrets, so saving it would lose them. */
   readonly redacted?: true
@@ -43,50 +43,78 @@ export interface FixContext {
   readonly secrets: KnownSecrets | undefined
 }
 
+/** One place in the values, in three states. A state is undefined if it does not have the key. */
+interface ValueStates {
+  readonly before: Json | undefined
+  readonly after: Json | undefined
+  readonly afterWithoutSecrets: Json | undefined
+}
+
 const redactionWarning = '# Secrets are replaced by REPLACE-ME. Do not save this over your file.\n'
 
 /**
  * Converts a fix to JSON. If secrets had to be removed from its file, the fix is never marked `safe`, because
- * tools apply safe fixes without asking. Without `hasRoom`, the file is left out.
+ * tools apply safe fixes without asking.
  */
 export function toFixJson(
   fix: Fix,
-  { config, version, secrets }: FixContext,
-  hasRoom: boolean,
+  context: FixContext,
+  { shouldIncludeValues }: { readonly shouldIncludeValues: boolean },
 ): FixJson | null {
+  const { config, secrets } = context
   if (!config) return null
   const { release, chart } = fix.patch
   const summary = { kind: fix.kind, title: fix.title, ...(release && { release }), ...(chart && { chart }) }
-  if (!hasRoom) return summary
-  const fixed = apply(config, fix.patch).overrides
-  const redactedValues =
-    !secrets || secrets.isEmpty() ? fixed : (secrets.hideInJson(redact(fixed).values) as JsonObject)
-  const text = dumpValuesYaml(version.catalog, redactedValues)
-  const values = secrets?.hide(text) ?? text
-  if (values === text && isSameJson(redactedValues, fixed)) return { ...summary, values }
-  const edits = listEdits(config.overrides, fixed, redactedValues, [])
-  const isComplete = edits.every((edit) => edit !== null)
-  return {
+  if (!shouldIncludeValues) return summary
+
+  const fixedValues = apply(config, fix.patch).overrides
+  const redactedValues = redactValues(fixedValues, secrets)
+  const valuesYaml = dumpValuesYaml(context.version.catalog, redactedValues)
+  // The text is searched as well, because the search in the values skips numbers and plain keys.
+  const redactedYaml = secrets?.hide(valuesYaml) ?? valuesYaml
+  const hasNoSecrets = redactedYaml === valuesYaml && isSameJson(redactedValues, fixedValues)
+  if (hasNoSecrets) return { ...summary, values: redactedYaml }
+
+  const redactedFix: FixJson = {
     ...summary,
     kind: 'confirm',
-    values: redactionWarning + values,
+    values: redactionWarning + redactedYaml,
     redacted: true,
-    ...(isComplete && { edits }),
   }
+  const edits = listEdits(
+    { before: config.overrides, after: fixedValues, afterWithoutSecrets: redactedValues },
+    [],
+  )
+  const areAllEditsPrintable = edits.every((edit) => edit !== null)
+  return areAllEditsPrintable ? { ...redactedFix, edits } : redactedFix
+}
+
+/**
+ * Replaces what looks like a secret by its key or content, and then all copies of the secrets in the input
+ * files.
+ */
+function redactValues(values: JsonObject, inputSecrets: KnownSecrets | undefined): JsonObject {
+  if (!inputSecrets || inputSecrets.isEmpty()) return values
+  return inputSecrets.hideInJson(redact(values).values) as JsonObject
 }
 
 /** Lists the edits that turn `before` into `after`. An edit that would contain a secret is listed as null. */
 function listEdits(
-  before: Json | undefined,
-  after: Json | undefined,
-  redactedValues: Json | undefined,
+  { before, after, afterWithoutSecrets }: ValueStates,
   path: Path,
 ): readonly (ValueEdit | null)[] {
   if (after === undefined) return [{ path }]
-  if (isObject(before) && isObject(after) && isObject(redactedValues))
-    return Object.keys({ ...before, ...after }).flatMap((key) =>
-      listEdits(before[key], after[key], redactedValues[key], [...path, key]),
-    )
+  if (isObject(before) && isObject(after) && isObject(afterWithoutSecrets)) {
+    return Object.keys({ ...before, ...after }).flatMap((key) => {
+      const childStates = {
+        before: before[key],
+        after: after[key],
+        afterWithoutSecrets: afterWithoutSecrets[key],
+      }
+      return listEdits(childStates, [...path, key])
+    })
+  }
   if (isSameJson(before, after)) return []
-  return [isSameJson(after, redactedValues) ? { path, value: after } : null]
+  const hasSecret = !isSameJson(after, afterWithoutSecrets)
+  return [hasSecret ? null : { path, value: after }]
 }

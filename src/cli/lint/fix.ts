@@ -3,7 +3,7 @@ import { type ExitCode, type Io } from '../command.ts'
 import { emptyValuesFile } from '../load-release.ts'
 import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
-import { checkConfiguration, checkTarget, type LintRequest } from './check.ts'
+import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from './check.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from './options.ts'
 import { applySafeFixes, repairFile } from './repair.ts'
 import type { ClusterFixes } from './repair-repository.ts'
@@ -19,89 +19,154 @@ interface FixOptions extends ReportOptions, ListOptions {
   readonly write: boolean
 }
 
-/** `lint --fix`: applies the safe fixes, and reports what remains. @throws UsageError */
+const cannotWriteExitCode = 2
+
+/**
+ * Applies the safe fixes, and reports the findings that remain.
+ * @throws UsageError
+ */
 export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io): Promise<ExitCode> {
   const request = await prepareLint(input, io)
   const lintTargets = await findLintTargets(input, io)
+  // Without a FILE or FOLDER argument, there is only the configuration of `-f`.
   if (!lintTargets) return fixSingleFile(request, fixOptions, io)
-  const { targets, holders, coverage } = lintTargets
-  const options = { ...fixOptions, isInFolder: coverage !== null }
 
-  // Several virtual clusters: save all fixes, and then check again. `coverage` is null unless a folder was
-  // given.
-  if (options.write && (coverage || targets.length > 1)) {
-    const code = await fixAllTargets(lintTargets, request, options, io)
-    // The notes about the files are already printed, so discard standard error.
-    const remaining = await runLint(request, { ...io, err: () => {} })
-    await io.out(formatLintReport(remaining.configurations, options, remaining.coverage))
-    return code === 2 ? 2 : remaining.exitCode
-  }
+  const isFolderGiven = lintTargets.coverage !== null
+  const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
+  const mayChangeSeveralFiles = isFolderGiven || lintTargets.targets.length > 1
+  if (options.write && mayChangeSeveralFiles) return fixAllAndLintAgain(lintTargets, request, options, io)
 
-  // Otherwise, there must be one virtual cluster with all of its values in one file.
-  const [first] = targets
-  const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
-  const usesOtherFiles = first?.sources?.some(({ name }) => name !== first.file)
-  if (targets.length > 1 || hasUncheckedParts || usesOtherFiles)
+  if (mayNeedSeveralFiles(lintTargets))
     throw new UsageError('--fix takes one file; --fix --write takes several')
-  if (!first) return 0
-  const { file, release, inFolder, folder } = first
-  return fixSingleFile(
-    { ...request, file: [file], release, releaseFromFolder: inFolder, folder, valuesSources: holders },
-    options,
-    io,
-  )
+  const [target] = lintTargets.targets
+  if (!target) return 0
+  return fixSingleFile(buildSingleFileRequest(target, lintTargets, request), options, io)
 }
 
-/** Saves the safe fixes of all targets, without a report. Returns 2 if one cannot be written. */
-async function fixAllTargets(
-  { targets, holders }: LintTargets,
+/** Returns false only if there is at most one virtual cluster, and all of its values are in one file. */
+function mayNeedSeveralFiles({ targets, coverage }: LintTargets): boolean {
+  if (targets.length > 1) return true
+  const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
+  const [target] = targets
+  const hasValuesInOtherFiles = target?.sources?.some(({ name }) => name !== target.file) ?? false
+  return hasUncheckedParts || hasValuesInOtherFiles
+}
+
+async function fixAllAndLintAgain(
+  lintTargets: LintTargets,
   request: LintRequest,
   options: FixOptions,
   io: Io,
 ): Promise<ExitCode> {
-  const codes: ExitCode[] = []
-  const repositories = new Map<readonly NamedFile[], ClusterFixes[]>()
-  const singleFileTargets: LintTarget[] = []
-  // Collect the fixes of each repository, so that they are written together. `holders` are objects such as
-  // ConfigMaps from which values are taken.
-  for (const target of targets) {
-    const { repository, cluster } = target
-    if (!repository || !cluster) {
-      singleFileTargets.push(target)
-      continue
-    }
-    const { fixable } = await checkTarget(target, { ...request, valuesSources: holders }, io)
-    if (!fixable) continue
-    const clusters = repositories.get(repository.files) ?? []
-    const { applied } = applySafeFixes(fixable, options)
-    clusters.push({ label: cluster.uniqueLabel, config: fixable.verdict.config, applied })
-    repositories.set(repository.files, clusters)
+  const exitCodes = await saveAllFixes(lintTargets, request, options, io)
+  // The remarks about the files are already printed, so discard standard error.
+  const lintResult = await runLint(request, { ...io, err: () => {} })
+  await io.out(formatLintReport(lintResult.configurations, options, lintResult.coverage))
+  return exitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
+}
+
+/**
+ * Saves the safe fixes of all targets, without a report. Returns an exit code for each repository and single
+ * file.
+ */
+async function saveAllFixes(
+  lintTargets: LintTargets,
+  request: LintRequest,
+  options: FixOptions,
+  io: Io,
+): Promise<readonly ExitCode[]> {
+  const exitCodes: ExitCode[] = []
+  const fixesByRepository = await collectRepositoryFixes(lintTargets, request, options, io)
+  for (const [repositoryFiles, clusterFixes] of fixesByRepository) {
+    const { repairRepository } = await import('./repair-repository.ts')
+    exitCodes.push(await repairRepository(repositoryFiles, clusterFixes, io))
   }
-  for (const [files, clusters] of repositories)
-    codes.push(await (await import('./repair-repository.ts')).repairRepository(files, clusters, io))
-  const quietIo = { ...io, out: () => Promise.resolve() }
-  for (const { file, release, inFolder, folder } of singleFileTargets)
-    codes.push(
-      await fixSingleFile(
-        { ...request, file: [file], release, releaseFromFolder: inFolder, folder, valuesSources: holders },
-        options,
-        quietIo,
-      ),
-    )
-  return codes.includes(2) ? 2 : 0
+
+  const ioWithoutReport = { ...io, out: () => Promise.resolve() }
+  for (const target of lintTargets.targets) {
+    const isInRepository = target.repository && target.cluster
+    if (isInRepository) continue
+    const fileRequest = buildSingleFileRequest(target, lintTargets, request)
+    exitCodes.push(await fixSingleFile(fileRequest, options, ioWithoutReport))
+  }
+  return exitCodes
+}
+
+/**
+ * Works out the safe fixes in memory, and groups them so that each repository is written once. The targets of
+ * one repository share the same array of files, which serves as the key.
+ */
+async function collectRepositoryFixes(
+  lintTargets: LintTargets,
+  request: LintRequest,
+  options: FixOptions,
+  io: Io,
+): Promise<ReadonlyMap<readonly NamedFile[], readonly ClusterFixes[]>> {
+  const fixesByRepository = new Map<readonly NamedFile[], ClusterFixes[]>()
+  for (const target of lintTargets.targets) {
+    const { repository, cluster } = target
+    if (!repository || !cluster) continue
+    const lintedRelease = await checkTarget(target, { ...request, valuesSources: lintTargets.holders }, io)
+    const fixInputs = lintedRelease.fixable
+    if (!fixInputs) continue
+    const fixableFindings = applySafeFixes(fixInputs, options).applied
+    const clusterFixes = fixesByRepository.get(repository.files) ?? []
+    clusterFixes.push({
+      label: cluster.uniqueLabel,
+      config: fixInputs.verdict.config,
+      applied: fixableFindings,
+    })
+    fixesByRepository.set(repository.files, clusterFixes)
+  }
+  return fixesByRepository
+}
+
+function buildSingleFileRequest(
+  target: LintTarget,
+  lintTargets: LintTargets,
+  request: LintRequest,
+): LintRequest {
+  return {
+    ...request,
+    file: [target.file],
+    release: target.release,
+    releaseFromFolder: target.inFolder,
+    folder: target.folder,
+    valuesSources: lintTargets.holders,
+  }
 }
 
 async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
-  const checked = await checkConfiguration(request, io)
-  const { opened, fixable, verdict, failOn } = checked
-  const [source = emptyValuesFile] = opened.inputFiles
-  const [input] = request.file ?? []
-  const file = options.write && input !== undefined ? getInputName(input) : null
-  if (fixable) return repairFile({ ...opened, ...fixable, source, options, file }, io)
-  // The file cannot be read, so it is only reported.
-  const text = formatLintReport([checked], options)
+  const lintedRelease = await checkConfiguration(request, io)
+  const fixInputs = lintedRelease.fixable
+  if (!fixInputs) return reportUnreadableFile(lintedRelease, options, io)
+
+  const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } = lintedRelease.opened
+  const [source = emptyValuesFile] = inputFiles
+  const valuesFile = request.file?.[0]
+  const filePathToWrite = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
+  return repairFile(
+    {
+      ...fixInputs,
+      restoreWholeFile,
+      rewriteValuesInFile,
+      versionFromComment,
+      source,
+      options,
+      file: filePathToWrite,
+    },
+    io,
+  )
+}
+
+async function reportUnreadableFile(
+  lintedRelease: CheckedFile,
+  options: FixOptions,
+  io: Io,
+): Promise<ExitCode> {
+  const report = formatLintReport([lintedRelease], options)
   // Without `--write`, standard output is reserved for the values.
-  if (options.write) await io.out(text)
-  else io.err(text)
-  return getLintExitCode(verdict.findings, failOn)
+  if (options.write) await io.out(report)
+  else io.err(report)
+  return getLintExitCode(lintedRelease.verdict.findings, lintedRelease.failOn)
 }

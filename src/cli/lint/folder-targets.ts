@@ -23,100 +23,126 @@ import type { NamedText } from '../read-input.ts'
  */
 export interface LintTarget {
   readonly file: string
-  /** Its content, so that a file with many virtual clusters is read once. */
+  /** The content of that file, so that a file with many virtual clusters is read only once. */
   readonly source?: NamedText | undefined
   /** All files of the folder in which it was found. */
   readonly folder?: readonly NamedFile[] | undefined
   /** Selects the virtual cluster, if the file installs several. */
   readonly release?: string
-  /** The release that evaluating the whole repository produces, if it was evaluated. */
+  readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
+
+  // A virtual cluster that was evaluated with its whole repository has the next three fields.
+
   readonly evaluated?: ImportedRelease
-  /** With `evaluated`: the files with its values. */
   readonly sources?: readonly NamedFile[]
-  /** With `evaluated`: the virtual cluster and the repository files that it comes from. */
+  /** All files of the repository, and the virtual cluster with the file and line of each of its values. */
   readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
+
   /**
-   * Without `evaluated`: the file as imported with the rest of its folder, where a script may give it a name
-   * and version.
+   * Any other virtual cluster in a folder has this instead: the import of its file, to which a script in the
+   * folder may have added a name and a version.
    */
   readonly inFolder?: ImportedRelease
-  readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
 }
 
-/**
- * The virtual clusters to check, and the objects (`holders`), such as ConfigMaps, from which they may take
- * values.
- */
 export interface LintTargets {
   readonly targets: readonly LintTarget[]
+  /** The objects, such as ConfigMaps, from which the virtual clusters may take values. */
   readonly holders: readonly ValuesSource[]
   /** Null if no folder was given. */
   readonly coverage: Coverage | null
+}
+
+interface FolderTargets extends LintTargets {
+  readonly coverage: Coverage
 }
 
 /**
  * Finds the virtual clusters in a folder's files by evaluating them as a repository. Import this module on
  * demand: it loads the evaluators of all GitOps tools.
  */
-export async function findFolderTargets(
-  files: readonly NamedFile[],
-): Promise<LintTargets & { readonly coverage: Coverage }> {
+export async function findFolderTargets(files: readonly NamedFile[]): Promise<FolderTargets> {
   const targets: LintTarget[] = []
   const gaps: ImportProblem[] = []
   const fileOutcomes: FileOutcome[] = []
-  let otherGaps = 0
-  for await (const part of importClustersInBatches(files)) {
-    for (const cluster of part.clusters) targets.push(toLintTarget(cluster, files))
-    for (const outcome of part.fileOutcomes) fileOutcomes.push(outcome)
-    for (const fault of part.importProblems)
-      if (await failsAlone(fault)) targets.push({ file: fault.file.name })
-      else gaps.push(fault)
-    otherGaps += part.unrelatedGapCount
+  let unrelatedGapCount = 0
+  for await (const batch of importClustersInBatches(files)) {
+    for (const cluster of batch.clusters) targets.push(toLintTarget(cluster, files))
+    for (const outcome of batch.fileOutcomes) fileOutcomes.push(outcome)
+    for (const problem of batch.importProblems) {
+      // Linting a broken file reports its problem, so that is not a gap.
+      if (await isBrokenByItself(problem)) targets.push({ file: problem.file.name })
+      else gaps.push(problem)
+    }
+    unrelatedGapCount += batch.unrelatedGapCount
   }
 
-  // An unchecked file that nothing reports yet becomes a gap, too.
-  const reportedFiles = new Set([...targets.map(({ file }) => file), ...gaps.map(({ file }) => file.name)])
-  for (const outcome of fileOutcomes)
-    if (outcome.state === 'unchecked' && !reportedFiles.has(outcome.file.name))
-      gaps.push({ file: outcome.file, line: 1, column: 1, message: outcome.reason })
-
-  // Sort the targets in the order of their files.
-  const order = new Map(files.map(({ name }, index) => [name, index]))
-  const getFileIndex = ({ file }: LintTarget): number => order.get(file) ?? 0
+  const allGaps = [...gaps, ...listUnreportedGaps(fileOutcomes, targets, gaps)]
   return {
-    targets: targets.toSorted((a, b) => getFileIndex(a) - getFileIndex(b)),
+    targets: sortInFileOrder(targets, files),
     holders: listValuesSources(files),
-    coverage: { fileOutcomes, gaps, otherGaps },
+    coverage: { fileOutcomes, gaps: allGaps, otherGaps: unrelatedGapCount },
   }
 }
 
-function toLintTarget(
-  { file, releaseIdInFile, tracedCluster, importedRelease, uniqueLabel, isInstallerFound }: ImportedCluster,
-  files: readonly NamedFile[],
-): LintTarget {
-  const target = {
-    file: file.name,
-    source: file.encoding ? { name: file.name, text: file.text, encoding: file.encoding } : undefined,
-    ...(releaseIdInFile !== null && { release: releaseIdInFile }),
-    cluster: { uniqueLabel, isInstallerFound },
-    folder: files,
-  }
+function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
+  const { tracedCluster, importedRelease } = importedCluster
+  const target = buildCommonFields(importedCluster, folderFiles)
   if (!tracedCluster) return { ...target, inFolder: importedRelease }
-  const sources = listValueBlocks(tracedCluster)
+
+  const valueBlocks = listValueBlocks(tracedCluster)
   return {
     ...target,
-    evaluated: restoreSourceDetails(importedRelease, tracedCluster, sources),
-    sources: [...new Set(sources.map((source) => source.file))],
-    repository: { traced: tracedCluster, files },
+    // Merging the values has lost duplicate keys and the spelling of scalars, which some rules need.
+    evaluated: restoreSourceDetails(importedRelease, tracedCluster, valueBlocks),
+    sources: [...new Set(valueBlocks.map((block) => block.file))],
+    repository: { traced: tracedCluster, files: folderFiles },
   }
 }
 
-/**
- * Whether the file also fails when it is read on its own. Linting it then reports the fault, so it is not a
- * gap in the coverage.
- */
-async function failsAlone({ file, isGap }: ImportProblem): Promise<boolean> {
+function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
+  const { file, releaseIdInFile, uniqueLabel, isInstallerFound } = importedCluster
+  const { name, text, encoding } = file
+  const target: LintTarget = {
+    file: name,
+    // A file without a known encoding has not been decoded as text, so the check has to read it itself.
+    source: encoding ? { name, text, encoding } : undefined,
+    cluster: { uniqueLabel, isInstallerFound },
+    folder: folderFiles,
+  }
+  return releaseIdInFile === null ? target : { ...target, release: releaseIdInFile }
+}
+
+/** Whether the file of a problem also fails when it is imported without the rest of its folder. */
+async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
   if (isGap || file.unreadReason) return false
-  const input = await importIfAboutVcluster(file, { isNamedByUser: true })
-  return input !== null && !input.ok && input.reason !== 'several'
+  // Import it as if the user had named it on the command line.
+  const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
+  if (importResult === null || importResult.ok) return false
+  const hasSeveralReleases = importResult.reason === 'several'
+  return !hasSeveralReleases
+}
+
+/** Returns a gap for each unchecked file that neither a target nor another gap mentions. */
+function listUnreportedGaps(
+  fileOutcomes: readonly FileOutcome[],
+  targets: readonly LintTarget[],
+  knownGaps: readonly ImportProblem[],
+): readonly ImportProblem[] {
+  const reportedFilePaths = new Set([
+    ...targets.map((target) => target.file),
+    ...knownGaps.map((gap) => gap.file.name),
+  ])
+  const gaps: ImportProblem[] = []
+  for (const outcome of fileOutcomes) {
+    if (outcome.state !== 'unchecked' || reportedFilePaths.has(outcome.file.name)) continue
+    gaps.push({ file: outcome.file, line: 1, column: 1, message: outcome.reason })
+  }
+  return gaps
+}
+
+function sortInFileOrder(targets: readonly LintTarget[], files: readonly NamedFile[]): readonly LintTarget[] {
+  const indexByFilePath = new Map(files.map(({ name }, index) => [name, index]))
+  const getFileIndex = (target: LintTarget): number => indexByFilePath.get(target.file) ?? 0
+  return targets.toSorted((a, b) => getFileIndex(a) - getFileIndex(b))
 }

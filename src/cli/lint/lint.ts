@@ -1,11 +1,12 @@
 import { runBatch } from '../batch.ts'
-import { printUnredacted } from '../command.ts'
+import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { runLint } from '../operations/lint.ts'
 import { defineCommand } from '../options/define-command.ts'
 import { setOptionNames } from '../set-values.ts'
-import { printConfig, loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../team-file.ts'
+import { printConfig } from '../team-options.ts'
 import { UsageError } from '../usage-error.ts'
-import { lintOptions, type LintOptions } from './options.ts'
+import { type LintInput, lintOptions, type LintOptions, type ReportOptions } from './options.ts'
 import { formatLintReport } from './report.ts'
 
 const usage = `Finds values that Helm, the API server, the scheduler or the control plane will reject, and settings that are risky.
@@ -33,39 +34,52 @@ export const lintCommand = defineCommand({
   options: lintOptions,
   details,
   allowPositionals: true,
-  run: async (options, io, paths) => {
+  run: async (options, io, filesAndFolders) => {
     if (options.printConfig) {
-      await printConfig(io, 'lint', options, await loadTeamFile(io, options, paths[0] ?? options.file?.[0]))
+      const teamFile = await loadTeamFile(io, options, filesAndFolders[0] ?? options.file?.[0])
+      await printConfig(io, 'lint', options, teamFile)
       return 0
     }
     if (options.batch) {
       await runBatch(io, 'lint')
       return 0
     }
-    checkFixOptions(options, paths)
+    assertFixOptionsFit(options, filesAndFolders)
     const { output, verbose, all, write = false } = options
-    const format = { output, verbose, all, colours: io.colours, secrets: io.secrets }
-    const input = { ...options, paths }
-    if (options.fix) return (await import('./fix.ts')).fixFiles(input, { ...format, write }, io)
-    const { configurations, coverage, exitCode } = await runLint(input, io)
-    const report = formatLintReport(configurations, format, coverage)
-    // The last line only counts findings. If it is the whole report, nothing is quoted, so the files need no
-    // search for secrets.
-    const isOnlyCount = output === 'text' && !report.trimEnd().includes('\n')
-    await (isOnlyCount ? printUnredacted(io, report) : io.out(report))
-    return exitCode
+    const reportOptions: ReportOptions = { output, verbose, all, colours: io.colours, secrets: io.secrets }
+    const input: LintInput = { ...options, paths: filesAndFolders }
+    if (!options.fix) return printFindings(input, reportOptions, io)
+    const { fixFiles } = await import('./fix.ts')
+    return fixFiles(input, { ...reportOptions, write }, io)
   },
 })
 
+async function printFindings(input: LintInput, reportOptions: ReportOptions, io: Io): Promise<ExitCode> {
+  const { configurations, coverage, exitCode } = await runLint(input, io)
+  const report = formatLintReport(configurations, reportOptions, coverage)
+  // `io.out` searches the input files for secrets, in order to hide them. That time is saved if the report
+  // has only its last line, which counts the findings and quotes nothing.
+  const isOnlySummary = reportOptions.output === 'text' && !report.trimEnd().includes('\n')
+  if (isOnlySummary) await printUnredacted(io, report)
+  else await io.out(report)
+  return exitCode
+}
+
 /** @throws UsageError if `--fix` or `--write` does not go with the other options */
-function checkFixOptions(options: LintOptions, paths: readonly string[]): void {
-  const { output, fix, write, file = [] } = options
-  const files = [...file, ...paths]
-  if (fix && file.length > 1) throw new UsageError('--fix takes one file')
-  if (fix && setOptionNames.some((name) => options[name]))
-    throw new UsageError('--fix changes the file, so it takes no --set')
-  if (write && !fix) throw new UsageError('--write needs --fix')
-  if (write && (files.length === 0 || files.includes('-'))) throw new UsageError('--write needs a file')
-  if (fix && !write && output !== 'text')
+function assertFixOptionsFit(options: LintOptions, filesAndFolders: readonly string[]): void {
+  const { output, fix: shouldFix, write: shouldWrite, file: filesToMerge = [] } = options
+  if (!shouldFix) {
+    if (shouldWrite) throw new UsageError('--write needs --fix')
+    return
+  }
+  if (filesToMerge.length > 1) throw new UsageError('--fix takes one file')
+  const hasHelmSetOption = setOptionNames.some((key) => options[key])
+  if (hasHelmSetOption) throw new UsageError('--fix changes the file, so it takes no --set')
+
+  const inputPaths = [...filesToMerge, ...filesAndFolders]
+  const canSaveInputs = inputPaths.length > 0 && !inputPaths.includes('-')
+  if (shouldWrite && !canSaveInputs) throw new UsageError('--write needs a file')
+  if (!shouldWrite && output !== 'text') {
     throw new UsageError(`--output ${output} with --fix needs --write, because the values are printed`)
+  }
 }

@@ -3,104 +3,120 @@ import {
   groupItems,
   type HostCheck,
   isPurelyInformational,
+  type Path,
   type TextSpan,
 } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
 import { stripLineAndColumnPrefix } from '../describe-rejection.ts'
 
-// Finds the line and column at which `lint` reports each finding.
+// Prepares the findings of `lint` for its report. It finds the file, line and column of each, decides which
+// ones are printed by default, and merges those that several virtual clusters share.
 
 export interface LocatedFinding {
   readonly finding: Finding
   /** The start of the file if the finding is about a default, the release or the host cluster. */
   readonly span: TextSpan
   readonly file: string
-  /** The labels of the virtual clusters that have this finding, if the file alone does not identify them. */
+  /** The virtual clusters that have this finding, if the file alone does not identify them. */
   readonly clusters?: readonly string[]
 }
 
+interface SpanInFile {
+  readonly span: TextSpan
+  /** It is missing for the main file of the configuration. */
+  readonly file?: string | undefined
+}
+
 /**
- * Adds a position to each finding: that of its first path that is in the files, else that of the nearest
- * parent, else the start of the file `name`.
+ * The notes of these rules say that the file is not installed with Helm. The web page shows that in its
+ * installation steps, but `lint` has no other place for it, so it always prints them.
  */
-export const locateFindings = (
-  name: string,
+const notInstalledWithHelmRuleIds: ReadonlySet<string> = new Set(['docker-driver', 'standalone-install'])
+
+/** A message names at most this many virtual clusters, and counts the rest. */
+const maxNamedClusters = 5
+
+/** Adds a file and a span in it to each finding. */
+export function locateFindings(
+  mainFilePath: string,
   findings: readonly Finding[],
-  find: ValueLocator,
-): readonly LocatedFinding[] =>
-  findings.map((finding) => {
-    const { file = name, ...span } = findSpan(finding, find)
+  locateValue: ValueLocator,
+): readonly LocatedFinding[] {
+  return findings.map((finding) => {
+    const { span, file = mainFilePath } = findSpan(finding, locateValue)
+    // A finding with its own position may quote a parser, whose message repeats the line and column.
     const message = finding.filePosition ? stripLineAndColumnPrefix(finding.message) : finding.message
     return { finding: { ...finding, message }, span, file }
   })
-
-/**
- * These notes say that the file is not installed with Helm. They are always printed, because only the page
- * has steps that show it.
- */
-const installNoteRules: ReadonlySet<string> = new Set(['docker-driver', 'standalone-install'])
-
-/**
- * Checks whether a finding is printed by default: every error and warning is, and so is a note about
- * something that the user wrote.
- */
-// `find` gives the position of a path, or of its nearest parent in the file. Its `depth` is the number of
-// keys that it found.
-export function isProminent(finding: Finding, checks: readonly HostCheck[], find: ValueLocator): boolean {
-  const { severity, filePosition, paths, missingFact } = finding
-  if (severity !== 'info' || installNoteRules.has(finding.rule)) return true
-  // A note that depends on an unknown fact is about the host cluster.
-  if (missingFact !== undefined || isPurelyInformational(finding, checks)) return false
-  const isWrittenInFile = (path: (typeof paths)[number]): boolean =>
-    path.length > 0 && find(path)?.depth === path.length
-  return filePosition !== undefined || paths.some(isWrittenInFile)
 }
 
-function findSpan(
-  { filePosition, paths }: Finding,
-  find: ValueLocator,
-): TextSpan & { readonly file?: string } {
+/**
+ * Returns the first of these that exists: the finding's own position, that of one of its paths, that of a
+ * parent of one of its paths, or the start of the main file.
+ */
+function findSpan({ filePosition, paths }: Finding, locateValue: ValueLocator): SpanInFile {
   if (filePosition)
-    return {
-      ...toPointSpan(filePosition.line, filePosition.column),
-      ...(filePosition.file !== undefined && { file: filePosition.file }),
-    }
-  const places = paths.map((path) => ({ pathDepth: path.length, found: find(path) }))
-  const exact = places.find(({ pathDepth, found }) => found?.depth === pathDepth)?.found
-  if (exact) {
-    const { depth: _, ...span } = exact
-    return span
+    return { span: toPointSpan(filePosition.line, filePosition.column), file: filePosition.file }
+
+  let parentLocation: ReturnType<ValueLocator> = null
+  for (const path of paths) {
+    const location = locateValue(path)
+    if (!location) continue
+    // The locator falls back to the nearest parent, and `depth` says how many keys of the path it found.
+    const { depth, file, ...span } = location
+    if (depth === path.length) return { span, file }
+    parentLocation ??= location
   }
-  const nearest = places.find(({ found }) => found)?.found
-  if (!nearest) return toPointSpan(1, 1)
+  if (!parentLocation) return { span: toPointSpan(1, 1) }
   return {
-    ...toPointSpan(nearest.startLine, nearest.startColumn),
-    ...(nearest.file !== undefined && { file: nearest.file }),
+    span: toPointSpan(parentLocation.startLine, parentLocation.startColumn),
+    file: parentLocation.file,
   }
 }
 
-const toPointSpan = (line: number, column: number): TextSpan => ({
-  startLine: line,
-  startColumn: column,
-  endLine: line,
-  endColumn: column,
-})
+function toPointSpan(line: number, column: number): TextSpan {
+  return { startLine: line, startColumn: column, endLine: line, endColumn: column }
+}
 
-/** A message names at most this many virtual clusters, and counts the rest. */
-const maxLabels = 5
+/** Every error and warning is printed by default, and so is a note about something that the user wrote. */
+export function isProminent(
+  finding: Finding,
+  hostChecks: readonly HostCheck[],
+  locateValue: ValueLocator,
+): boolean {
+  const { severity, filePosition, paths, missingFact } = finding
+  if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule)) return true
+  const isAboutUnknownHostFact = missingFact !== undefined
+  if (isAboutUnknownHostFact || isPurelyInformational(finding, hostChecks)) return false
+  return filePosition !== undefined || paths.some((path) => isWrittenInFile(path, locateValue))
+}
+
+/** Whether a file has the setting itself, and not just one of its parents. */
+function isWrittenInFile(path: Path, locateValue: ValueLocator): boolean {
+  return path.length > 0 && locateValue(path)?.depth === path.length
+}
 
 /** Merges findings with the same position and text into one, whose message names their virtual clusters. */
 export function mergeEqualFindings(findings: readonly LocatedFinding[]): readonly LocatedFinding[] {
-  const groups = groupItems(findings, ({ file, span, finding: { rule, severity, message } }) =>
-    JSON.stringify([file, span.startLine, span.startColumn, rule, severity, message]),
+  const groups = groupItems(findings, ({ file, span, finding }) =>
+    JSON.stringify([file, span.startLine, span.startColumn, finding.rule, finding.severity, finding.message]),
   )
-  return [...groups.values()].flatMap((group) => {
-    const [first] = group
-    if (!first) return []
-    const labels = [...new Set(group.flatMap(({ clusters = [] }) => clusters))]
-    if (labels.length === 0) return [first]
-    const more = labels.length > maxLabels ? ` and ${labels.length - maxLabels} more` : ''
-    const message = `${first.finding.message} [${labels.slice(0, maxLabels).join(', ')}${more}]`
-    return [{ ...first, finding: { ...first.finding, message } }]
-  })
+  const mergedFindings: LocatedFinding[] = []
+  for (const group of groups.values()) {
+    const [firstInGroup] = group
+    const clusterNames = new Set(group.flatMap((locatedFinding) => locatedFinding.clusters ?? []))
+    if (firstInGroup) mergedFindings.push(appendClusterNames(firstInGroup, [...clusterNames]))
+  }
+  return mergedFindings
+}
+
+/** Ends the message with a list such as `[dev, prod]`, unless there are no names. */
+function appendClusterNames(locatedFinding: LocatedFinding, clusterNames: readonly string[]): LocatedFinding {
+  if (clusterNames.length === 0) return locatedFinding
+  const { finding } = locatedFinding
+  const shownNames = clusterNames.slice(0, maxNamedClusters).join(', ')
+  const omittedCount = clusterNames.length - maxNamedClusters
+  const omittedSuffix = omittedCount > 0 ? ` and ${omittedCount} more` : ''
+  const message = `${finding.message} [${shownNames}${omittedSuffix}]`
+  return { ...locatedFinding, finding: { ...finding, message } }
 }

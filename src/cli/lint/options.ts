@@ -1,6 +1,7 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
-import type { Io, OptionsWithInlineFiles } from '../command.ts'
-import type { createHostFactsLoader } from '../host-files.ts'
+import type { OptionsWithInlineFiles } from '../command.ts'
+import type { HostFactsLoader } from '../host-files.ts'
+import type { KnownSecrets } from '../secrets/known-secrets.ts'
 import {
   batchOption,
   clusterOption,
@@ -46,34 +47,42 @@ export type LintOptions = OptionValues<typeof lintOptions>
 /** The lowest severity that makes the command fail. */
 export type FailOn = Severity | 'never'
 
+/** The options that decide what is checked, without those about printing and fixing. */
+type CheckingOptions = Omit<LintOptions, 'verbose' | 'all' | 'fix' | 'write'>
+
 /**
- * The options of `lint` that decide what is checked. Those about printing and fixing are left out, and each
- * file may be a path or a text.
+ * `--file` names values files, and `--cluster` names files with the output of kubectl. Both can be repeated.
  */
-export interface LintInput extends OptionsWithInlineFiles<
-  Omit<LintOptions, 'verbose' | 'all' | 'fix' | 'write'>,
-  'file' | 'cluster'
-> {
-  /** Files and folders that are each checked separately. The items of `file`, in contrast, are merged. */
+type FileOptionKey = 'file' | 'cluster'
+
+/** What `lint` checks. The library and the servers may pass the text of any file instead of its path. */
+export interface LintInput extends OptionsWithInlineFiles<CheckingOptions, FileOptionKey> {
+  /**
+   * The FILE and FOLDER arguments, which are each checked separately. The files of `--file`, in contrast, are
+   * merged.
+   */
   readonly paths?: readonly PathOrText[] | undefined
   /** Reuses the host facts of an earlier run, because standard input can be read only once. */
-  readonly openFacts?: ReturnType<typeof createHostFactsLoader>
+  readonly openFacts?: HostFactsLoader
 }
 
 /** How findings are reported. */
 export interface ReportOptions {
+  /** The format of the report. */
   readonly output: (typeof optionValues)['output'][number]
   readonly verbose?: boolean | undefined
-  /** Whether the text has all notes. */
+  /** `--all`: the text format also has the notes that it normally leaves out. */
   readonly all?: boolean | undefined
   readonly colours?: boolean | undefined
-  readonly secrets?: Io['secrets']
+  /** The secrets of the input files, which are hidden in the fixes of a JSON report. */
+  readonly secrets?: KnownSecrets | undefined
 }
 
-/** Returns 1 if a finding has at least the severity of `--fail-on`. */
+/** Returns 1 if a finding has at least the severity of `--fail-on`, and otherwise 0. */
 export function getLintExitCode(findings: readonly Finding[], failOn: FailOn = 'error'): 0 | 1 {
-  // The list is ordered from the most severe to the least.
-  const isFailing = (severity: Severity): boolean =>
-    optionValues.failOn.indexOf(severity) <= optionValues.failOn.indexOf(failOn)
-  return failOn !== 'never' && findings.some(({ severity }) => isFailing(severity)) ? 1 : 0
+  if (failOn === 'never') return 0
+  const mostSevereFirst = optionValues.failOn
+  const failingSeverities = mostSevereFirst.slice(0, mostSevereFirst.indexOf(failOn) + 1)
+  const hasFailingFinding = findings.some(({ severity }) => failingSeverities.includes(severity))
+  return hasFailingFinding ? 1 : 0
 }

@@ -15,107 +15,167 @@ import {
 } from '../../repositories/index.ts'
 import type { ExitCode, Io } from '../command.ts'
 import { formatChangedPaths, saveFixed } from './repair.ts'
-import type { Edit, Config } from '../../core/config.ts'
+import type { Config } from '../../core/config.ts'
 
 // `lint --fix --write` for a repository. Each fix is written to the file that sets the value. If some fixes
 // cannot be written, for example because other virtual clusters share the value, a second attempt writes the
 // rest.
 
-/** A virtual cluster of a repository, and the findings whose fixes apply to its merged values, in order. */
+/** The fixes that are to be written for one virtual cluster of a repository. */
 export interface ClusterFixes {
+  /** Identifies the virtual cluster within the repository. */
   readonly label: string
+  /** The configuration before any fix, with the merged values of all its files. */
   readonly config: Config
+  /** Their fixes are applied in this order. */
   readonly applied: readonly Finding[]
 }
 
-const computeFixedValues = ({ config, applied }: ClusterFixes): JsonObject =>
-  applied.reduce((fixed, { fix }) => apply(fixed, fix?.patch ?? {}), config).overrides
-
-const formatFixTitle = ({ rule, fix }: Finding): string => `${rule}: ${fix?.title ?? ''}`
-
-const overlaps = (a: Path, b: Path): boolean => isPathPrefix(a, b) || isPathPrefix(b, a)
-
-/**
- * Drops the fixes of `cluster` that touch a setting that `computeEditedFiles` could not write, or all its
- * fixes if it named no setting.
- */
-function dropBlockedFixes(cluster: ClusterFixes, { blockedClusterEdits }: EditedFilesResult): ClusterFixes {
-  const obstacles = blockedClusterEdits.find(
-    (other) => other.cluster.uniqueLabel === cluster.label,
-  )?.obstacles
-  if (!obstacles) return cluster
-  // The empty path overlaps every setting.
-  const allSettings: Path = []
-  const blocked = obstacles.length > 0 ? obstacles.map(({ path }) => path ?? allSettings) : [allSettings]
-  const isFree = ({ path }: Edit): boolean => !blocked.some((other) => overlaps(other, path))
-  return { ...cluster, applied: cluster.applied.filter(({ fix }) => (fix?.patch.edits ?? []).every(isFree)) }
+/** The new texts of the files, before they are saved. */
+interface FixPlan {
+  /** The attempt with all fixes. Its obstacles explain why a fix was skipped. */
+  readonly firstAttempt: EditedFilesResult
+  /** The attempt without the blocked fixes, or the first one again if nothing was blocked. */
+  readonly finalAttempt: EditedFilesResult
+  /** The fixes that the final attempt contains. */
+  readonly writtenFixes: readonly ClusterFixes[]
 }
 
-function explainSkip(label: string, { fix }: Finding, { blockedClusterEdits }: EditedFilesResult): string {
-  const obstacles = blockedClusterEdits.find(({ cluster }) => cluster.uniqueLabel === label)?.obstacles ?? []
-  const isSecret = obstacles.some(
-    ({ path, obstacle }) =>
-      obstacle === 'secret' && fix?.patch.edits?.some((edit) => overlaps(path ?? [], edit.path)),
+const cannotWriteExitCode = 2
+
+/** The empty path overlaps every setting. It stands in where an obstacle names no setting. */
+const allSettingsPath: Path = []
+
+/**
+ * Writes the fixes of all virtual clusters back to their files, and reports on standard error what was fixed
+ * and what was not.
+ */
+export async function repairRepository(
+  files: readonly NamedFile[],
+  requestedFixes: readonly ClusterFixes[],
+  io: Io,
+): Promise<ExitCode> {
+  const plan = await planFixes(files, requestedFixes)
+  for (const { name, before: oldText, after: newText } of plan.finalAttempt.changedFiles) {
+    await saveFixed(io, name, newText, oldText)
+  }
+
+  const fixedMessages = await describeWrittenFixes(files, plan)
+  const skippedMessages = describeSkippedFixes(requestedFixes, plan)
+  const uniqueMessages = new Set([...fixedMessages, ...skippedMessages, ...describeUnchangedFiles(plan)])
+  io.err([...uniqueMessages].join(''))
+  return skippedMessages.length > 0 ? cannotWriteExitCode : 0
+}
+
+async function planFixes(
+  files: readonly NamedFile[],
+  requestedFixes: readonly ClusterFixes[],
+): Promise<FixPlan> {
+  const firstAttempt = await attemptFixes(files, requestedFixes)
+  const unblockedFixes = requestedFixes.map((clusterFixes) => dropBlockedFixes(clusterFixes, firstAttempt))
+  const needsSecondAttempt = firstAttempt.blockedClusterEdits.length > 0
+  const finalAttempt = needsSecondAttempt ? await attemptFixes(files, unblockedFixes) : firstAttempt
+  const writtenFixes = unblockedFixes.filter(({ label }) => !findBlockedEdit(finalAttempt, label))
+  return { firstAttempt, finalAttempt, writtenFixes }
+}
+
+/** Edits the files in memory. A virtual cluster gets either all of its fixes or none. */
+function attemptFixes(
+  files: readonly NamedFile[],
+  fixes: readonly ClusterFixes[],
+): Promise<EditedFilesResult> {
+  const desiredStates = fixes.map((clusterFixes) => ({
+    label: clusterFixes.label,
+    values: computeFixedValues(clusterFixes.config, clusterFixes.applied),
+  }))
+  return computeEditedFiles(files, desiredStates)
+}
+
+function computeFixedValues(config: Config, findings: readonly Finding[]): JsonObject {
+  let fixedConfig = config
+  for (const { fix } of findings) fixedConfig = apply(fixedConfig, fix?.patch ?? {})
+  return fixedConfig.overrides
+}
+
+/**
+ * Drops the fixes that touch a setting that the attempt could not write. If it failed without naming a
+ * setting, all settings count as blocked.
+ */
+function dropBlockedFixes(clusterFixes: ClusterFixes, attempt: EditedFilesResult): ClusterFixes {
+  const blockedEdit = findBlockedEdit(attempt, clusterFixes.label)
+  if (!blockedEdit) return clusterFixes
+  const blockedPaths = blockedEdit.obstacles.map(({ path }) => path ?? allSettingsPath)
+  if (blockedPaths.length === 0) blockedPaths.push(allSettingsPath)
+  const isBlocked = (finding: Finding): boolean => blockedPaths.some((path) => isTouchedByFix(path, finding))
+  return { ...clusterFixes, applied: clusterFixes.applied.filter((finding) => !isBlocked(finding)) }
+}
+
+function findBlockedEdit({ blockedClusterEdits }: EditedFilesResult, clusterLabel: string) {
+  return blockedClusterEdits.find(({ cluster }) => cluster.uniqueLabel === clusterLabel)
+}
+
+/** Whether the fix of a finding edits a path, something below it, or something above it. */
+function isTouchedByFix(path: Path, { fix }: Finding): boolean {
+  const edits = fix?.patch.edits ?? []
+  return edits.some((edit) => isPathPrefix(path, edit.path) || isPathPrefix(edit.path, path))
+}
+
+/** Describes each fix with the settings that it changed, and the changed files of its virtual cluster. */
+async function describeWrittenFixes(files: readonly NamedFile[], plan: FixPlan): Promise<readonly string[]> {
+  const changedFileNames = getChangedFileNames(plan)
+  const clusters = await listClustersInFiles(files)
+  const filesByLabel = new Map(clusters.map((cluster) => [cluster.uniqueLabel, listClusterFiles(cluster)]))
+  const messages: string[] = []
+  for (const clusterFixes of plan.writtenFixes) {
+    const { label, config } = clusterFixes
+    const clusterFileNames = filesByLabel.get(label)?.map(({ name }) => name)
+    const fileList = clusterFileNames?.filter((name) => changedFileNames.has(name)).join(', ')
+    for (const finding of clusterFixes.applied) {
+      const changes = diffValues(config.overrides, computeFixedValues(config, [finding]))
+      if (changes.length === 0) continue
+      messages.push(`fixed ${formatFixTitle(finding)} (${fileList})\n${formatChangedPaths(changes)}`)
+    }
+  }
+  return messages
+}
+
+function describeSkippedFixes(requestedFixes: readonly ClusterFixes[], plan: FixPlan): readonly string[] {
+  const fixedFindings = new Set(plan.writtenFixes.flatMap((clusterFixes) => clusterFixes.applied))
+  const messages: string[] = []
+  for (const clusterFixes of requestedFixes) {
+    for (const finding of clusterFixes.applied) {
+      if (fixedFindings.has(finding)) continue
+      const reason = explainSkippedFix(finding, clusterFixes.label, plan.firstAttempt)
+      messages.push(`${clusterFixes.label}: not fixed, because ${reason}: ${formatFixTitle(finding)}\n`)
+    }
+  }
+  return messages
+}
+
+function explainSkippedFix(finding: Finding, clusterLabel: string, attempt: EditedFilesResult): string {
+  const obstacles = findBlockedEdit(attempt, clusterLabel)?.obstacles ?? []
+  const wouldCopySecret = obstacles.some(
+    ({ path, obstacle: reason }) => reason === 'secret' && isTouchedByFix(path ?? allSettingsPath, finding),
   )
-  return isSecret
+  return wouldCopySecret
     ? 'that would copy a secret into another file'
     : 'the value cannot be replaced where it is set, or other virtual clusters use it'
 }
 
-/** Writes the fixes of all virtual clusters back to their files. Returns 2 if one cannot be written. */
-export async function repairRepository(
-  files: readonly NamedFile[],
-  requested: readonly ClusterFixes[],
-  io: Io,
-): Promise<ExitCode> {
-  const write = (clusterFixes: readonly ClusterFixes[]): Promise<EditedFilesResult> =>
-    computeEditedFiles(
-      files,
-      clusterFixes.map((cluster) => ({ label: cluster.label, values: computeFixedValues(cluster) })),
-    )
-
-  // Work out the new files. `blockedTasks` are the virtual clusters whose values cannot be written.
-  const firstAttempt = await write(requested)
-  const possible = requested.map((cluster) => dropBlockedFixes(cluster, firstAttempt))
-  const { changedFiles, blockedClusterEdits } =
-    firstAttempt.blockedClusterEdits.length > 0 ? await write(possible) : firstAttempt
-  for (const { name, before, after } of changedFiles) await saveFixed(io, name, after, before)
-
-  // Report each fix with the files that it changed.
-  const fixed = possible.filter(
-    ({ label }) => !blockedClusterEdits.some(({ cluster }) => cluster.uniqueLabel === label),
-  )
-  const fixedFindings = new Set(fixed.flatMap(({ applied }) => applied))
-  const changedNames = new Set(changedFiles.map(({ name }) => name))
-  const filesByLabel = new Map(
-    (await listClustersInFiles(files)).map((cluster) => [cluster.uniqueLabel, listClusterFiles(cluster)]),
-  )
-  const reports = fixed.flatMap(({ label, config, applied }) => {
-    const fileNames = filesByLabel
-      .get(label)
-      ?.flatMap(({ name }) => (changedNames.has(name) ? [name] : []))
-      .join(', ')
-    return applied.flatMap((finding) => {
-      const changes = diffValues(config.overrides, computeFixedValues({ label, config, applied: [finding] }))
-      return changes.length > 0
-        ? [`fixed ${formatFixTitle(finding)} (${fileNames})\n${formatChangedPaths(changes)}`]
-        : []
-    })
-  })
-
-  // Report the fixes that were skipped, and the files that stayed as they were.
-  const skipped = requested.flatMap(({ label, applied }) =>
-    applied
-      .filter((finding) => !fixedFindings.has(finding))
-      .map(
-        (finding) =>
-          `${label}: not fixed, because ${explainSkip(label, finding, firstAttempt)}: ${formatFixTitle(finding)}\n`,
-      ),
-  )
-  const unchanged = [...firstAttempt.blockedClusterEdits, ...blockedClusterEdits]
+/** Names the files that stayed as they were, of each virtual cluster that was blocked in either attempt. */
+function describeUnchangedFiles(plan: FixPlan): readonly string[] {
+  const changedFileNames = getChangedFileNames(plan)
+  const blockedEdits = [...plan.firstAttempt.blockedClusterEdits, ...plan.finalAttempt.blockedClusterEdits]
+  return blockedEdits
     .flatMap(({ cluster }) => listClusterFiles(cluster))
-    .filter(({ name }) => !changedNames.has(name))
+    .filter(({ name }) => !changedFileNames.has(name))
     .map(({ name }) => `${name} was not changed.\n`)
-  io.err([...new Set([...reports, ...skipped, ...unchanged])].join(''))
-  return skipped.length > 0 ? 2 : 0
+}
+
+function getChangedFileNames({ finalAttempt }: FixPlan): ReadonlySet<string> {
+  return new Set(finalAttempt.changedFiles.map(({ name }) => name))
+}
+
+function formatFixTitle({ rule, fix }: Finding): string {
+  return `${rule}: ${fix?.title ?? ''}`
 }

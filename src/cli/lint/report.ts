@@ -10,13 +10,14 @@ import type * as Api from '../api.d.ts'
 import { fileRules } from '../documented-rules.ts'
 import { toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
-import { toFindingsJson, type LintVerdict } from './check-values.ts'
+import { type LintVerdict } from './check-values.ts'
 import { type Coverage, describeCoverage, reportGaps } from './coverage.ts'
 import { isProminent, locateFindings, mergeEqualFindings, type LocatedFinding } from './locate.ts'
 import { formatSarif } from './sarif.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { FailOn, ReportOptions } from './options.ts'
 import type { OptionalFactId } from '../../core/config.ts'
+import { toFindingsJson } from './findings-json.ts'
 
 // Formats the findings of `lint` as text or JSON. `sarif.ts` has the third format.
 

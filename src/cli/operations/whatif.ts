@@ -10,8 +10,7 @@ import {
 import type { ReadingIo } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { loadRelease, getExplicitReleaseNames } from '../load-release.ts'
-import { readReleaseContext } from '../lint/check-values.ts'
-import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
+import { loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { type MachinesReport, buildMachinesReport } from '../whatif/machines.ts'
 import { readNodeFailure } from '../whatif/node-failure.ts'
@@ -20,6 +19,8 @@ import { type PodsReport, buildPodsReport } from '../whatif/pods.ts'
 import { type RunningReport, buildRunningReport } from '../whatif/running.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
 import { renderRelease } from '../render-release.ts'
+import { readReleaseContext } from '../lint/release-context.ts'
+import { addTeamDefaults } from '../team-options.ts'
 
 // The work behind `whatif`, shared by the command, the library and the MCP server. It simulates pods on the
 // nodes of a host cluster, machines for Standalone and Docker, or the virtual clusters that host facts list.

@@ -17,9 +17,8 @@ import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { chooseInstaller } from '../load-release.ts'
-import { readReleaseContext } from '../lint/check-values.ts'
 import { applySetFlags } from '../set-values.ts'
-import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
+import { loadTeamFile } from '../team-file.ts'
 import { type ChangeInput, normaliseChartOptions } from './options.ts'
 import {
   type Assumed,
@@ -37,6 +36,8 @@ import {
 } from './sides.ts'
 import type { InstallerDetails, Config } from '../../core/config.ts'
 import { getInputName } from '../read-input.ts'
+import { readReleaseContext } from '../lint/release-context.ts'
+import { addTeamDefaults } from '../team-options.ts'
 
 // Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
 // chart versions, release names and installer.
@@ -143,8 +144,8 @@ async function readSides(io: ReadingIo, options: ChangeInput): Promise<ChangeSid
   // There is no wrapper chart here, so the flags apply to the top level of the values.
   const { imported: newSideWithSetFlags } = await applySetFlags(io, options, {
     imported: written,
-    below: [],
-    around: {},
+    vclusterPath: [],
+    wrapperValues: {},
   })
   return {
     runningSide: running,

@@ -10,11 +10,12 @@ import { planClusters } from '../operations/plan-clusters.ts'
 import { planRepositories, type Repositories } from '../operations/plan-repositories.ts'
 import { planChange, writeUpgradeFile } from '../operations/plan.ts'
 import { toLogSafeJson } from '../safe-text.ts'
-import { printConfig, loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../team-file.ts'
 import { formatPlan } from './report.ts'
 import { checkChartOption, type PlanOptions, planOptions, normaliseChartOptions } from './options.ts'
 import { toFlag } from '../options/table.ts'
 import { defineCommand } from '../options/define-command.ts'
+import { printConfig } from '../team-options.ts'
 
 const usage = `Shows what a change does to a running virtual cluster, and the steps to apply it; or the next upgrade of many.
 
