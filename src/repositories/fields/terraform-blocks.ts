@@ -1,9 +1,4 @@
-import {
-  type Body,
-  findHclEntry,
-  parseHclBody,
-  blankHclBlockComments,
-} from '../../core/exchange/import/hcl.ts'
+import { type Body, parseHclBody, blankHclBlockComments } from '../../core/exchange/import/hcl.ts'
 import {
   wrapFileAsPseudoObject,
   listTerraformDefinitions,
@@ -31,6 +26,7 @@ import {
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import { terraformTables } from './tables/terraform.ts'
+import { findHclEntry } from '../../core/exchange/import/hcl-positions.ts'
 
 // Collects the Terraform blocks that affect one Helm release, so that two versions of them can be compared
 // field by field. Values are "traced": the `at` of each is its file and line, from 1.
@@ -181,7 +177,7 @@ function traceBody({ attributes, blocks }: Body, place: BlockPlace): TracedMap {
   const { lineStarts } = indexTextPositions(text)
   const entries = new Map<string, TracedValue>()
   for (const [key, value] of Object.entries(attributes)) {
-    const offset = findHclEntry(attributes, [key])?.offsets[0]
+    const offset = findHclEntry(attributes, [key])?.offsets.start
     const at = { file, line: (offset === undefined ? line : findLineIndex(lineStarts, offset)) + 1 }
     const traced = traceJson(value, at)
     // The values are evaluated elsewhere, and can be long.

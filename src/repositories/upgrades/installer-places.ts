@@ -114,7 +114,7 @@ export function traceValues(
 function createInlineValueLocator({ valuesOrigin: embeddedYaml, locateNonYamlValue }: Installation): Locator {
   if (!embeddedYaml && locateNonYamlValue) return locateNonYamlValue
   const usesLegacyNames = false
-  return locateValues(embeddedYaml, usesLegacyNames)
+  return locateValues(embeddedYaml, { usesLegacyNames })
 }
 
 /**

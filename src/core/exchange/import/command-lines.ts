@@ -1,67 +1,102 @@
 // Prepares prose, YAML and Dockerfiles so that the shell parser can find the commands in them. Line numbers
 // never change.
 
-/**
- * Keeps only the inline code of a text, such as `` `vcluster create a` ``. A line without code becomes empty.
- */
-export const extractInlineCode = (text: string): string =>
-  text.replaceAll(/^.*$/gm, (line) =>
-    [...line.matchAll(/`([^`]+)`/g)].map(({ 1: code = '' }) => code).join(' ; '),
-  )
+const wholeLinePattern = /^.*$/gm
+const inlineCodePattern = /`(?<code>[^`]+)`/g
+/** Matches a line that starts a folded text, whose lines YAML joins: `run: >` or `- >-`. */
+const foldedTextHeaderPattern = /(?::|^\s*-) +>[-+]?\s*$/
+/** Matches a line that starts a list of arguments: `command:`, `args: [a, b]` or `CMD ["a"]`. */
+const argumentListHeaderPattern =
+  /^\s*(?:- +)?(?:(?:command|args|argv|cmd):|CMD|RUN|ENTRYPOINT)\s*(?:\[(?<bracketContent>.*)\]\s*)?$/
+/** Matches each of the three items in `"a b", 'c', d`. */
+const bracketItemPattern = /"[^"]*"|'[^']*'|[^\s,]+/g
+/** Matches a list item such as `- install`, but not a map such as `- name: a`. */
+const scalarItemPattern = /^\s*- +(?<item>(?![\w.-]+:(?: |$)).*)$/
+/** Matches `helm` or `vcluster`, also with quotes or a folder: `"/usr/bin/helm"`. */
+const helmOrVclusterPattern = /^["']?(?:\S*\/)?(?:helm|vcluster)["']?$/
 
-/** Matches a line that starts a folded text: `run: >` or `- >-`. */
-const foldedScalarHeader = /(?::|^\s*-) +>[-+]?\s*$/
-/** Matches `command:`, `args: [a, b]` or `CMD ["a"]`, and captures the items in brackets. */
-const commandListHeader = /^\s*(?:- +)?(?:(?:command|args|argv|cmd):|CMD|RUN|ENTRYPOINT)\s*(?:\[(.*)\]\s*)?$/
-
 /**
- * Rewrites commands that YAML or a Dockerfile spread over several lines or list items in the syntax of a
- * shell.
+ * Rewrites the commands that YAML or a Dockerfile spreads over several lines or list items in the syntax of a
+ * shell. For example, `command: [helm, install]` becomes `helm install`.
  */
 export function convertToShellLines(text: string): string {
   const lines = text.split(/\r?\n/)
-  for (let index = 0; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    if (foldedScalarHeader.test(line)) index = addLineContinuations(lines, index)
-    else if (commandListHeader.test(line)) index = joinCommandItems(lines, index)
+  const shellLines: string[] = []
+  let lineIndex = 0
+  while (lineIndex < lines.length) {
+    const convertedLines = convertBlock(lines, lineIndex)
+    for (const line of convertedLines) shellLines.push(line)
+    lineIndex += convertedLines.length
   }
-  return lines.join('\n')
+  return shellLines.join('\n')
+}
+
+/** Converts the block that starts in a line. The result has one line for each line that was read. */
+function convertBlock(lines: readonly string[], startIndex: number): readonly string[] {
+  const firstLine = lines[startIndex] ?? ''
+  if (foldedTextHeaderPattern.test(firstLine)) return [firstLine, ...convertFoldedText(lines, startIndex)]
+  if (argumentListHeaderPattern.test(firstLine)) return convertArgumentList(lines, startIndex)
+  return [firstLine]
+}
+
+/** Returns the lines of the folded text below a header, with a backslash after all but the last. */
+function convertFoldedText(lines: readonly string[], headerIndex: number): readonly string[] {
+  const startIndex = headerIndex + 1
+  const textIndent = findIndent(lines[startIndex])
+  if (textIndent <= findIndent(lines[headerIndex])) return []
+
+  let endIndex = startIndex
+  while (findIndent(lines[endIndex]) >= textIndent) endIndex++
+  const textLines = lines.slice(startIndex, endIndex)
+  const lastLine = textLines.pop() ?? ''
+  return [...textLines.map(addTrailingBackslash), lastLine]
 }
 
 /** Returns the indentation of a line, or -1 if the line is blank or does not exist. */
-const findTextColumn = (line = ''): number => line.search(/\S/)
+function findIndent(line = ''): number {
+  return line.search(/\S/)
+}
 
-/** Adds a backslash to each line that YAML joins with the next one. Returns the last line. */
-function addLineContinuations(lines: string[], headerIndex: number): number {
-  const indent = findTextColumn(lines[headerIndex + 1])
-  let lastIndex = headerIndex
-  if (indent <= findTextColumn(lines[headerIndex])) return headerIndex
-  for (lastIndex++; findTextColumn(lines[lastIndex + 1]) >= indent; lastIndex++)
-    if (!lines[lastIndex]?.trimEnd().endsWith('\\')) lines[lastIndex] = `${lines[lastIndex] ?? ''} \\`
-  return lastIndex
+function addTrailingBackslash(line: string): string {
+  return line.trimEnd().endsWith('\\') ? line : `${line} \\`
 }
 
 /**
- * Joins the items of `command` and `args` into one command if the first item is helm or vcluster. Returns the
- * index of the last line.
+ * Joins the items of `command` and `args` in the first of their lines, and empties the other lines. A list
+ * that does not start with helm or vcluster stays as it is, and is only read up to its first item.
  */
-function joinCommandItems(lines: string[], headerIndex: number): number {
-  const items: string[] = []
-  let end = headerIndex
-  for (; end < lines.length; end++) {
-    const line = lines[end] ?? ''
-    const listHeader = commandListHeader.exec(line)
-    // Matches a list item such as `- install`, but not a map such as `- name: a`.
-    const item = /^\s*- +((?![\w.-]+:(?: |$)).*)$/.exec(line)?.[1]
-    if (!listHeader && item === undefined) break
-    const lineItems = listHeader ? (listHeader[1]?.match(/"[^"]*"|'[^']*'|[^\s,]+/g) ?? []) : [item ?? '']
-    for (const lineItem of lineItems) items.push(lineItem)
-    // Only the first item decides, so that other lists are read once.
-    if (items.length > 0 && !/^["']?(?:\S*\/)?(?:helm|vcluster)["']?$/.test(items[0] ?? '')) return end
+function convertArgumentList(lines: readonly string[], headerIndex: number): readonly string[] {
+  const listLines: string[] = []
+  const words: string[] = []
+  for (let index = headerIndex; index < lines.length; index++) {
+    const line = lines[index] ?? ''
+    const wordsInLine = readListItems(line)
+    if (wordsInLine === null) break
+    listLines.push(line)
+    for (const word of wordsInLine) words.push(word)
+    const [program] = words
+    if (program !== undefined && !helmOrVclusterPattern.test(program)) return listLines
   }
-  if (items.length > 0) {
-    lines.fill('', headerIndex, end)
-    lines[headerIndex] = items.join(' ')
-  }
-  return Math.max(headerIndex, end - 1)
+  if (words.length === 0) return listLines
+  const emptiedLines = listLines.slice(1).fill('')
+  return [words.join(' '), ...emptiedLines]
+}
+
+/** Returns the items in one line of an argument list, or null if the line is not part of such a list. */
+function readListItems(line: string): readonly string[] | null {
+  const header = argumentListHeaderPattern.exec(line)
+  if (header) return header.groups?.['bracketContent']?.match(bracketItemPattern) ?? []
+  const item = scalarItemPattern.exec(line)?.groups?.['item']
+  return item === undefined ? null : [item]
+}
+
+/**
+ * Keeps only the code between backticks. The pieces of code in one line are joined with a semicolon, and a
+ * line without code becomes empty.
+ */
+export function extractInlineCode(text: string): string {
+  return text.replaceAll(wholeLinePattern, (line) => {
+    const matches = [...line.matchAll(inlineCodePattern)]
+    return matches.map((match) => match.groups?.['code'] ?? '').join(' ; ')
+  })
 }

@@ -16,8 +16,9 @@ import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
 import type { WrittenFile } from './written-files.ts'
 
-// Works out which values a `helm` or `vcluster` command installs, by merging its values files and `--set`
-// options.
+// Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
+// files and `--set` options. A file can only be read if the script itself writes it, as in
+// `cat > values.yaml <<EOF`, possibly followed by more writes with `>>`.
 
 /** A command that installs vCluster, with its position in the text. */
 export type FoundCommand = ShellCommand & InstallCommand
@@ -27,11 +28,25 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 }
 
 export interface CommandRelease extends FoundRelease {
-  /** The files of the text from which the command takes values. */
+  /** The contents in the script from which the command takes values. */
   readonly read: readonly WrittenFile[]
   /** The failure to report if all of the command's values are in files outside the text. */
   readonly externalValuesFailure: ImportFailure | null
 }
+
+/** The result of merging the values files of a command. */
+interface MergedFiles {
+  readonly ok: true
+  readonly values: JsonObject
+  /** What was merged, in order. */
+  readonly layers: readonly ValuesLayerSource[]
+  readonly usedWrites: readonly WrittenFile[]
+  readonly notes: readonly ImportNote[]
+}
+
+const standardInputName = '-'
+const maxShownFileNames = 9
+const maxShownFileNameLength = 80
 
 /**
  * Returns the release that one command installs.
@@ -42,94 +57,142 @@ export function buildCommandRelease(
   script: ScriptContext,
   previousValues: JsonObject | undefined,
 ): CommandRelease | ImportFailure {
-  const { sets, chart, release, mode, joinedLine } = command
-  const fileNames = command.files.map((name) => (isStandardInput(name) ? (command.input ?? '-') : name))
-  const notes: ImportNote[] = [...command.notes]
-  const filesRead: WrittenFile[] = []
-  const isReuse = mode === 'reuse'
-  let values: JsonObject = (isReuse && previousValues) || {}
-  const layers: ValuesLayerSource[] = [{ values }]
-  if (isReuse && !previousValues) notes.push(buildReusedValuesNote())
-  // `joinedLine` is a line that continues the command although no backslash precedes it. In YAML, that is
-  // normal.
-  if (joinedLine !== null && !script.isYaml) notes.push(noteMissingBackslash(joinedLine))
-  for (const name of fileNames) {
-    const parts = findFileParts(name, command, script, fileNames.length === 1)
-    const [file] = parts
-    if (!file) {
-      const note = buildValuesElsewhereNote(name === '-' ? t`standard input` : name)
-      notes.push(note)
-      layers.push({ file: name, missingFileNote: note })
-      continue
-    }
-    const content = readTemplatedValues(joinFileParts(parts))
-    if (!content.ok)
-      return createImportFailure(
-        'unreadable',
-        getYamlErrorReason(content),
-        file.line + content.line,
-        file.indent + content.column,
-      )
-    values = mergeValues(values, content.values)
-    layers.push({ values: content.values })
-    filesRead.push(...parts)
-    notes.push(...noteEdits(parts, command, script))
-  }
-  // Apply the `--set` options. The callback supplies the content for `--set-file`.
-  const merged = applySetOptions(values, sortSetOptions(sets), (name) => {
-    const parts = findFileParts(name, command, script, false)
-    return parts.length === 0 ? null : joinFileParts(parts)
-  })
-  const onlyFile = filesRead.length === 1 ? filesRead[0] : undefined
-  const isAnyFileRead = filesRead.length > 0
-  const areAllValuesExternal = fileNames.length > 0 && !isAnyFileRead && sets.length === 0 && !isReuse
+  const reusedValues = command.mode === 'reuse' ? previousValues : undefined
+  const mergedFiles = mergeCommandFiles(command, script, reusedValues ?? {})
+  if (!mergedFiles.ok) return mergedFiles
+
+  const setOptions = sortSetOptions(command.sets)
+  const readSetFile = (fileName: string): string | null => findSetFileText(fileName, command, script)
+  const { values, notes: setOptionNotes } = applySetOptions(mergedFiles.values, setOptions, readSetFile)
+  const { usedWrites } = mergedFiles
   return {
     ok: true,
     kind: 'command',
     title: t`A command that installs vCluster`,
-    values: merged.values,
-    valuesText: onlyFile?.text ?? null,
-    chart: { ...chart, versionSource: t`the version in the command` },
-    release,
+    values,
+    ...locateValuesText(usedWrites),
+    chart: { ...command.chart, versionSource: t`the version in the command` },
+    release: command.release,
     hasOtherOptions: command.hasOtherOptions,
-    valuesOrigin: onlyFile && !onlyFile.isEchoed ? getWrittenFileOrigin(onlyFile) : null,
-    notes: [...notes, ...merged.notes],
+    notes: [...listCommandNotes(command, script, previousValues), ...mergedFiles.notes, ...setOptionNotes],
     document: script.document,
     unmergedInputs: {
       tool: command.words[0] === 'vcluster' ? 'vcluster' : 'helm',
       rawReleaseName: command.writtenName,
-      layers,
-      setOptions: sortSetOptions(sets),
+      layers: mergedFiles.layers,
+      setOptions,
       firstLine: command.line,
       lastLine: command.lastLine,
     },
-    read: filesRead,
-    externalValuesFailure: areAllValuesExternal
-      ? createImportFailure('unrecognised', explainExternalFiles(fileNames), command.line + 1)
-      : null,
+    read: usedWrites,
+    externalValuesFailure: reportExternalValues(command, usedWrites),
   }
 }
 
-function explainExternalFiles(fileNames: readonly string[]): string {
-  const names = fileNames
-    .slice(0, 9)
-    .map((name) => name.slice(0, 80))
-    .join(', ')
-  if (names === '-')
-    return t`This is a command. It reads its values from standard input, which is not in this text.`
-  return fileNames.length === 1
-    ? t`This is a command. Its values are in the file ${names}: open that one.`
-    : t`This is a command. Its values are in the files ${names}: open those.`
+/** Merges the values files in order. A file that the script does not write gets a note instead. */
+function mergeCommandFiles(
+  command: FoundCommand,
+  script: ScriptContext,
+  baseValues: JsonObject,
+): MergedFiles | ImportFailure {
+  let values = baseValues
+  const layers: ValuesLayerSource[] = [{ values }]
+  const usedWrites: WrittenFile[] = []
+  const notes: ImportNote[] = []
+  const isOnlyValuesFile = command.files.length === 1
+  for (const fileName of resolveValuesFileNames(command)) {
+    const writes = findFileParts(fileName, command, script, isOnlyValuesFile)
+    const [firstWrite] = writes
+    if (!firstWrite) {
+      const note = buildValuesElsewhereNote(fileName === standardInputName ? t`standard input` : fileName)
+      notes.push(note)
+      layers.push({ file: fileName, missingFileNote: note })
+      continue
+    }
+    const parsedFile = readTemplatedValues(joinFileParts(writes))
+    if (!parsedFile.ok) {
+      const errorLine = firstWrite.line + parsedFile.line
+      const errorColumn = firstWrite.indent + parsedFile.column
+      return createImportFailure('unreadable', getYamlErrorReason(parsedFile), errorLine, errorColumn)
+    }
+    values = mergeValues(values, parsedFile.values)
+    layers.push({ values: parsedFile.values })
+    usedWrites.push(...writes)
+    notes.push(...noteEdits(writes, command, script))
+  }
+  return { ok: true, values, layers, usedWrites, notes }
 }
 
-const noteMissingBackslash = (line: number): ImportNote =>
-  createCautionNote(
-    t`Line ${line + 1} is read as part of the command. A shell will not do so, because line ${line} does not end with a backslash.`,
-  )
+/** Replaces standard input with its source, if that is known: `-f - < a.yaml` reads `a.yaml`. */
+function resolveValuesFileNames(command: FoundCommand): readonly string[] {
+  const standardInputSource = command.input ?? standardInputName
+  return command.files.map((fileName) => (isStandardInput(fileName) ? standardInputSource : fileName))
+}
 
-export const getWrittenFileOrigin = ({ text, line, indent }: WrittenFile): FoundRelease['valuesOrigin'] => ({
-  text,
-  valuesPath: [],
-  lineOffset: line,
-  columnOffset: indent,
-})
+/** Returns the content of a file that `--set-file` names, or null if the script does not write it. */
+function findSetFileText(fileName: string, command: FoundCommand, script: ScriptContext): string | null {
+  const isOnlyValuesFile = false
+  const writes = findFileParts(fileName, command, script, isOnlyValuesFile)
+  return writes.length === 0 ? null : joinFileParts(writes)
+}
+
+/**
+ * Returns the YAML of the values and its position in the script, provided that it is written in one piece.
+ */
+function locateValuesText(writes: readonly WrittenFile[]): Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> {
+  const [write] = writes
+  if (!write || writes.length > 1) return { valuesText: null, valuesOrigin: null }
+  // Removing the quotes and escapes of a string shifts its lines and columns.
+  if (write.isEchoed) return { valuesText: write.text, valuesOrigin: null }
+  return { valuesText: write.text, valuesOrigin: getWrittenFileOrigin(write) }
+}
+
+/** Returns the position of a file's content in the script. The values are at its top level. */
+export function getWrittenFileOrigin(content: WrittenFile): FoundRelease['valuesOrigin'] {
+  return { text: content.text, valuesPath: [], lineOffset: content.line, columnOffset: content.indent }
+}
+
+function listCommandNotes(
+  command: FoundCommand,
+  script: ScriptContext,
+  previousValues: JsonObject | undefined,
+): readonly ImportNote[] {
+  const notes = [...command.notes]
+  const isReusingUnknownValues = command.mode === 'reuse' && !previousValues
+  if (isReusingUnknownValues) notes.push(buildReusedValuesNote())
+  // In YAML, it is normal that a command continues in the next line without a backslash.
+  if (command.joinedLine !== null && !script.isYaml)
+    notes.push(createMissingBackslashNote(command.joinedLine))
+  return notes
+}
+
+function createMissingBackslashNote(continuationLineIndex: number): ImportNote {
+  const lineNumber = continuationLineIndex + 1
+  const previousLineNumber = lineNumber - 1
+  return createCautionNote(
+    t`Line ${lineNumber} is read as part of the command. A shell will not do so, because line ${previousLineNumber} does not end with a backslash.`,
+  )
+}
+
+/** Returns a failure if the command takes values only from files that the script does not write. */
+function reportExternalValues(
+  command: FoundCommand,
+  usedWrites: readonly WrittenFile[],
+): ImportFailure | null {
+  const hasOtherValues = usedWrites.length > 0 || command.sets.length > 0 || command.mode === 'reuse'
+  if (command.files.length === 0 || hasOtherValues) return null
+  const message = explainExternalFiles(resolveValuesFileNames(command))
+  return createImportFailure('unrecognised', message, command.line + 1)
+}
+
+function explainExternalFiles(fileNames: readonly string[]): string {
+  const shownNames = fileNames
+    .slice(0, maxShownFileNames)
+    .map((name) => name.slice(0, maxShownFileNameLength))
+    .join(', ')
+  if (shownNames === standardInputName)
+    return t`This is a command. It reads its values from standard input, which is not in this text.`
+  return fileNames.length === 1
+    ? t`This is a command. Its values are in the file ${shownNames}: open that one.`
+    : t`This is a command. Its values are in the files ${shownNames}: open those.`
+}

@@ -1,78 +1,135 @@
 // Decides whether `helm` or `vcluster` in a line of text is really run as a command, by looking at the text
 // before the word.
 
-/** How the text before a program in its line runs it. */
+/** What the text to the left of a program's name says about the command. */
 export interface CommandPrefix {
   /** The quote that ends the command, if the command is a string of another language: `sh 'helm …'`. */
   readonly quote: string | null
   /** Whether the line begins with `#`: a comment, or the prompt of root. */
   readonly hasHash: boolean
-  /** The command whose output is piped into it. */
+  /** The command whose output it reads: `cat a.yaml` in `cat a.yaml | helm`. */
   readonly piped: string | null
 }
 
-/** Matches keys of pipelines and manifests whose value is a text for people. */
-const descriptiveKey =
-  /name|title|description|desc|summary|msg|message|label|note|help|error|usage|example|hint/i
+/** A text that is split at a quote that is never closed. */
+interface OpenQuoteSplit {
+  readonly textBeforeQuote: string
+  readonly openQuote: string | null
+  /** The text after the quote, or the whole text if there is no open quote. */
+  readonly shellText: string
+}
+
+/** Matches the `#` of a comment or prompt, or the `##` of a heading. */
+const leadingHashesPattern = /^\s*(?<hashes>#+)/
 /** Matches a key before the command, such as `- run: ` or `command = `. */
-const leadingKey = /^(?:- +)*["']?([\w.:-]+)["']?(?::| *=) +/
+const leadingKeyPattern = /^(?:- +)*["']?(?<key>[\w.:-]+)["']?(?::| *=) +/
+/** Matches keys of pipelines and manifests whose value is a text for people. */
+const descriptiveKeyPattern =
+  /name|title|description|desc|summary|msg|message|label|note|help|error|usage|example|hint/i
 
-/** Matches the end of a text that runs the string after it, such as `bash -c` or `eval`. */
-const stringRunner =
-  /(?:^|[\s;&|({])(?:(?:ba|da|z)?sh(?: +-\w+)*|eval|bat|pwsh|powershell|ssh .*|su .*-c|local|run|pei?|system|script:|inline:)[ (]*$|^[-\s]*$/
-
-const shellKeywordOrPrompt = /^(?:then|do|else|!|[-$>%@]|\d+\.|RUN|CMD|ENTRYPOINT)$/
-const conditionKeyword = /^(?:if|elif|while|until)$/
-/** Programs and functions that run their arguments. */
-const wrapperProgram =
-  /^(?:sudo|time|exec|eval|command|env|nohup|timeout|xargs|call|microk8s|ssh|docker|podman|kubectl|pei?|(?:\w*_)?(?:retry|run|try|exec|execute)(?:_\w+)?)$/
+/** Matches `"a"` or `'a'`, or else everything from a quote that is never closed. */
+const quotedStringPattern = /"(?:\\.|[^"\\])*"|'[^']*'|(?<unclosedString>["'].*)/g
+const firstQuotePattern = /^(?<textBeforeQuote>[^"']*)(?<openQuote>["'])(?<shellText>.*)$/
+/** Matches `${NAME}`, `${{ name }}` or `$(command)`. */
+const substitutionPattern = /\$\{+[^{}]*\}+|\$\([^()]*\)/g
+/**
+ * Replaces strings and substitutions, because the characters in them are not shell syntax of this command.
+ */
+const neutralWord = 'x'
 
 /**
- * Reads the text before a program in its line. Returns null if the program is only mentioned, as in a message
- * or sentence.
- * @param hasConditions whether the text has the `then` or `do` of a shell; otherwise `if` is taken for the
- *   start of a sentence
+ * Matches the end of a text that runs the string after it: a shell (`bash -c`, `ssh host`), a step of a
+ * pipeline (`bat`, `script:`), or a function (`system(`, `local(`, or `pe` and `pei` of demo scripts).
  */
-export function parseCommandPrefix(line: string, hasConditions: boolean): CommandPrefix | null {
-  // 1. Skip a leading `#` and a key. `##` starts a heading, which is never a command.
-  const hash = /^\s*#(#*)/.exec(line)
-  const uncommentedLine = line.slice(hash?.[0].length ?? 0).trimStart()
-  const [keyText = '', keyName = ''] = leadingKey.exec(uncommentedLine) ?? []
-  if (hash?.[1] || descriptiveKey.test(keyName)) return null
-  // Replace each closed string with `x`, because the characters in it are not shell syntax.
-  const maskedLine = uncommentedLine
-    .slice(keyText.length)
-    .replaceAll(/"(?:\\.|[^"\\])*"|'[^']*'|(["'].*)/g, (_, unclosedString?: string) => unclosedString ?? 'x')
-  // 2. A quote that is still open means that the program is inside a string.
-  const [, beforeQuote = '', quote = null, commandText = maskedLine] =
-    /^([^"']*)(["'])(.*)$/.exec(maskedLine) ?? []
-  // Within double quotes, `$(` still runs a command.
-  const isSubstituted = commandText.endsWith('$(')
-  if (quote !== null && !isSubstituted && !stringRunner.test(beforeQuote)) return null
-  if (/\s#/.test(commandText)) return null
-  // 3. Take the last statement, without `${…}` and `$(…)`. Only a wrapper such as `sudo` may precede the
-  //    program.
-  const statement =
-    commandText
-      .replaceAll(/\$\{+[^{}]*\}+|\$\([^()]*\)/g, 'x')
-      .split(/[;&|(){]/)
-      .at(-1) ?? ''
-  const words = statement
-    .trim()
-    .replace(/^RUN --.*/, '')
-    .split(/\s+/)
-  const firstProgram = words.find(
-    (word) =>
-      word !== '' &&
-      !shellKeywordOrPrompt.test(word) &&
-      !/^\w+=/.test(word) &&
-      !(hasConditions && conditionKeyword.test(word)),
-  )
-  if (firstProgram !== undefined && !wrapperProgram.test(firstProgram.replace(/^[@+-]+/, ''))) return null
+const stringRunnerPattern =
+  /(?:^|[\s;&|({])(?:(?:ba|da|z)?sh(?: +-\w+)*|eval|bat|pwsh|powershell|ssh .*|su .*-c|local|run|pei?|system|script:|inline:)[ (]*$/
+/** Matches an empty text, or the `- ` of a list item. */
+const blankOrListMarkerPattern = /^[-\s]*$/
+const trailingCommentPattern = /\s#/
+const statementSeparatorPattern = /[;&|(){]/
+/** Matches the options of a Dockerfile instruction, such as `RUN --mount=type=cache`. */
+const dockerRunOptionsPattern = /^RUN --.*/
+
+/** Matches a word that can precede any command, such as `then`, the prompt `$` or the list number `1.`. */
+const keywordOrPromptPattern = /^(?:then|do|else|!|[-$>%@]|\d+\.|RUN|CMD|ENTRYPOINT)$/
+const conditionKeywordPattern = /^(?:if|elif|while|until)$/
+/** Matches the start of `KUBECONFIG=a`. */
+const variableAssignmentPattern = /^\w+=/
+/** Matches the at sign in the Makefile recipe `@sudo helm`. */
+const makefilePrefixPattern = /^[@+-]+/
+/** Matches programs and functions that run their arguments, such as `sudo` or `with_retry`. */
+const wrapperProgramPattern =
+  /^(?:sudo|time|exec|eval|command|env|nohup|timeout|xargs|call|microk8s|ssh|docker|podman|kubectl|pei?|(?:\w*_)?(?:retry|run|try|exec|execute)(?:_\w+)?)$/
+/** Matches a text that ends in a pipeline, such as `cat a.yaml | sudo `. */
+const lastPipePattern = /(?:^|[;&|])(?<pipedInCommand>[^;&|]+)\|[^;&|]*$/
+
+/**
+ * Reads the text between the start of a line and a program's name. Returns null if the program is only
+ * mentioned, as after `echo "Run ` or `Now run `.
+ * @param hasShellConditions whether the whole text has the `then` or `do` of a shell; otherwise `if` is taken
+ *   for the start of a sentence
+ */
+export function parseCommandPrefix(
+  textBeforeProgram: string,
+  hasShellConditions: boolean,
+): CommandPrefix | null {
+  const hashCount = leadingHashesPattern.exec(textBeforeProgram)?.groups?.['hashes']?.length ?? 0
+  const isHeading = hashCount > 1
+  if (isHeading) return null
+
+  const uncommentedText = textBeforeProgram.replace(leadingHashesPattern, '').trimStart()
+  const key = leadingKeyPattern.exec(uncommentedText)?.groups?.['key'] ?? ''
+  if (descriptiveKeyPattern.test(key)) return null
+
+  const textAfterKey = uncommentedText.replace(leadingKeyPattern, '')
+  const { textBeforeQuote, openQuote, shellText } = splitAtOpenQuote(textAfterKey)
+  // Within double quotes, `$(` still runs a command, which then does not end at the quote.
+  const enclosingQuote = shellText.endsWith('$(') ? null : openQuote
+  if (enclosingQuote !== null && !canRunString(textBeforeQuote)) return null
+  if (!canPrecedeCommand(shellText, hasShellConditions)) return null
+
   return {
-    quote: isSubstituted ? null : quote,
-    hasHash: hash !== null,
-    // Captures `cat a.yaml` in `cat a.yaml | helm`.
-    piped: /(?:^|[;&|])([^;&|]+)\|[^;&|]*$/.exec(uncommentedLine.slice(keyText.length))?.[1]?.trim() ?? null,
+    quote: enclosingQuote,
+    hasHash: hashCount > 0,
+    piped: lastPipePattern.exec(textAfterKey)?.groups?.['pipedInCommand']?.trim() ?? null,
   }
+}
+
+/** Splits `A="b" sh -c 'sudo ` into `A=x sh -c `, `'` and `sudo `. */
+function splitAtOpenQuote(text: string): OpenQuoteSplit {
+  const textWithoutClosedStrings = text.replaceAll(
+    quotedStringPattern,
+    (_, unclosedString?: string) => unclosedString ?? neutralWord,
+  )
+  const groups = firstQuotePattern.exec(textWithoutClosedStrings)?.groups
+  if (!groups) return { textBeforeQuote: '', openQuote: null, shellText: textWithoutClosedStrings }
+  const { textBeforeQuote = '', openQuote = '', shellText = '' } = groups
+  return { textBeforeQuote, openQuote, shellText }
+}
+
+/** Checks whether the string after a text is a command, because something runs it or it stands alone. */
+function canRunString(textBeforeQuote: string): boolean {
+  return stringRunnerPattern.test(textBeforeQuote) || blankOrListMarkerPattern.test(textBeforeQuote)
+}
+
+/** Checks whether the last statement has no program yet, or only a wrapper such as `sudo`. */
+function canPrecedeCommand(shellText: string, hasShellConditions: boolean): boolean {
+  if (trailingCommentPattern.test(shellText)) return false
+  const firstProgram = listLastStatementWords(shellText).find((word) =>
+    isProgramName(word, hasShellConditions),
+  )
+  if (firstProgram === undefined) return true
+  return wrapperProgramPattern.test(firstProgram.replace(makefilePrefixPattern, ''))
+}
+
+function listLastStatementWords(shellText: string): readonly string[] {
+  const statements = shellText.replaceAll(substitutionPattern, neutralWord).split(statementSeparatorPattern)
+  const lastStatement = statements.at(-1) ?? ''
+  return lastStatement.trim().replace(dockerRunOptionsPattern, '').split(/\s+/)
+}
+
+function isProgramName(word: string, hasShellConditions: boolean): boolean {
+  if (word === '' || keywordOrPromptPattern.test(word) || variableAssignmentPattern.test(word)) return false
+  const isConditionKeyword = hasShellConditions && conditionKeywordPattern.test(word)
+  return !isConditionKeyword
 }

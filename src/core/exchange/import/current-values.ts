@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { chartMinorsNewestStableFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
+import { type Catalog, chartMinorsNewestStableFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { minimiseOverrides } from '../../text/values/coalesce.ts'
@@ -8,34 +8,42 @@ import type { FoundRelease } from './found-release.ts'
 import { listFittingMinors, findNewestFittingMinor } from './minors.ts'
 import {
   type ImportedRelease,
+  type ImportNote,
   type LegacyDistro,
   createCautionNote,
   createMissingValuesNote,
 } from './result.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
-// version for them. It handles the current values format; the one before 0.20 is converted in `legacy`.
+// version for them. It handles the values format since chart 0.20; the earlier one is converted in `legacy`.
 
 /** What is known about the chart that the values are imported for. */
 export interface ImportChartHints {
-  /** The minor version that the caller requests, and the one that the text names. */
+  /** The minor version that the caller of the import asks for. */
   readonly requestedMinor: string | null
+  /** The minor version that the imported text names, if we support it. */
   readonly minorInText: string | null
+  /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
   readonly distro: LegacyDistro | undefined
-  /** Lists the chart versions that have each setting. A version "fits" if it has all settings in use. */
+  /** All settings, each with the chart versions that have it. */
   readonly tree: KnownSettingsTree
 }
 
-/**
- * Overrides in the current format, for the minor version `target`. `converted` names the old chart, if any.
- */
+/** Overrides in the format since chart 0.20, with the minor version that they are meant for. */
 export type CurrentValues = Pick<
   ImportedRelease,
   'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes'
 >
 
+interface Reduction {
+  readonly overrides: JsonObject
+  /** The minor version whose defaults the overrides are relative to. */
+  readonly minor: string
+  readonly notes: readonly ImportNote[]
+}
+
 /** No chart renders without these sections, which Helm prints near the start and the end of all values. */
-const requiredSections = [
+const requiredSectionPaths = [
   ['controlPlane', 'advanced'],
   ['sync', 'toHost'],
 ]
@@ -43,70 +51,68 @@ const requiredSections = [
 /** Returns the overrides of a release. If its values include the chart defaults, those are removed. */
 export async function extractCurrentOverrides(
   { values, includesChartDefaults }: FoundRelease,
-  { requestedMinor, minorInText, tree }: ImportChartHints,
+  hints: ImportChartHints,
 ): Promise<CurrentValues> {
   if (!includesChartDefaults) {
-    const target = requestedMinor ?? minorInText ?? findNewestFittingMinor(values, tree)
-    return { ok: true, values, targetMinor: target, convertedFromDistro: null, notes: [] }
+    const targetMinor =
+      hints.requestedMinor ?? hints.minorInText ?? findNewestFittingMinor(values, hints.tree)
+    return { ok: true, values, targetMinor, convertedFromDistro: null, notes: [] }
   }
-  if (requiredSections.some((path) => getAtPath(values, path) === undefined)) {
-    const minor = minorInText ?? findNewestFittingMinor(values, tree)
-    const defaults = (await loadCatalog(minor))?.defaults ?? {}
-    const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
-    const notes = [createMissingValuesNote(message)]
-    return {
-      ok: true,
-      values: minimiseOverrides(defaults, values),
-      targetMinor: requestedMinor ?? minor,
-      convertedFromDistro: null,
-      notes,
-    }
-  }
-  const { minor, overrides } = await removeChartDefaults(values, minorInText, listFittingMinors(values, tree))
-  const message =
-    minorInText === null
-      ? t`These values include the defaults. They are closest to the defaults of chart ${minor}, so only the differences from them are kept.`
-      : t`These values include the defaults. Only the differences from the defaults of chart ${minor} are kept.`
-  return {
-    ok: true,
-    values: overrides,
-    targetMinor: requestedMinor ?? minor,
-    convertedFromDistro: null,
-    notes: [createCautionNote(message)],
-  }
-}
-
-interface Overrides {
-  readonly minor: string
-  readonly overrides: JsonObject
+  const isCutOff = requiredSectionPaths.some((path) => getAtPath(values, path) === undefined)
+  const reduceValues = isCutOff ? reduceCutOffValues : reduceCompleteValues
+  const { overrides, minor, notes } = await reduceValues(values, hints)
+  const targetMinor = hints.requestedMinor ?? minor
+  return { ok: true, values: overrides, targetMinor, convertedFromDistro: null, notes }
 }
 
 /**
- * Converts full values to overrides of their chart's minor version. If that is unknown, it tries the fitting
- * versions (or all, if none fits) and takes the one with the fewest differences. In a tie, the newest wins.
+ * Removes the defaults from values that were not copied completely. The missing settings keep their defaults.
  */
-async function removeChartDefaults(
-  allValues: JsonObject,
-  minor: string | null,
-  fittingVersions: readonly string[],
-): Promise<Overrides> {
-  // Release candidates come last in this list, so that they lose a tie.
-  let minorsToTry: readonly string[] = chartMinorsNewestStableFirst
-  if (minor !== null) minorsToTry = [minor]
-  else if (fittingVersions.length > 0) minorsToTry = fittingVersions
-  const catalogs = await Promise.all(minorsToTry.map(loadCatalog))
-  let best: Overrides | null = null
+async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
+  const minor = hints.minorInText ?? findNewestFittingMinor(values, hints.tree)
+  const catalog = await loadCatalog(minor)
+  const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
+  const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
+  return { overrides, minor, notes: [createMissingValuesNote(message)] }
+}
+
+/**
+ * Removes the defaults from complete values. If the text names no chart version, the closest one is assumed.
+ */
+async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
+  const catalog = await findClosestCatalog(allValues, listPossibleMinors(allValues, hints))
+  const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''
+  const overrides = catalog
+    ? minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues))
+    : allValues
+  const message =
+    hints.minorInText === null
+      ? t`These values include the defaults. They are closest to the defaults of chart ${minor}, so only the differences from them are kept.`
+      : t`These values include the defaults. Only the differences from the defaults of chart ${minor} are kept.`
+  return { overrides, minor, notes: [createCautionNote(message)] }
+}
+
+/** Lists the minor versions that the values may come from, newest first and release candidates last. */
+function listPossibleMinors(values: JsonObject, hints: ImportChartHints): readonly string[] {
+  if (hints.minorInText !== null) return [hints.minorInText]
+  const compatibleMinors = listFittingMinors(values, hints.tree)
+  return compatibleMinors.length > 0 ? compatibleMinors : chartMinorsNewestStableFirst
+}
+
+/** Finds the chart whose defaults differ least from the values. In a tie, the first of `minors` wins. */
+async function findClosestCatalog(allValues: JsonObject, minors: readonly string[]): Promise<Catalog | null> {
+  const catalogs = await Promise.all(minors.map(loadCatalog))
+  let closestCatalog: Catalog | null = null
   let fewestDifferences = Infinity
   for (const catalog of catalogs) {
-    const differenceCount = catalog ? diffValues(catalog.defaults, allValues).length : Infinity
-    if (!catalog || differenceCount >= fewestDifferences) continue
-    fewestDifferences = differenceCount
-    best = {
-      minor: catalog.minor,
-      overrides: minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues)),
+    if (!catalog) continue
+    const differenceCount = diffValues(catalog.defaults, allValues).length
+    if (differenceCount < fewestDifferences) {
+      closestCatalog = catalog
+      fewestDifferences = differenceCount
     }
   }
-  return best ?? { minor: chartMinorsNewestStableFirst[0] ?? '', overrides: allValues }
+  return closestCatalog
 }
 
 /**
@@ -118,13 +124,12 @@ function addNullsForMissingDefaults(defaults: JsonObject, allValues: JsonObject)
     const defaultValue = getAtPath(defaults, [key])
     // A null that is the default itself is not an override.
     if (value === null && defaultValue === null) continue
-    setOwnProperty(
-      result,
-      key,
-      isObject(value) && isObject(defaultValue) ? addNullsForMissingDefaults(defaultValue, value) : value,
-    )
+    const areBothMaps = isObject(value) && isObject(defaultValue)
+    setOwnProperty(result, key, areBothMaps ? addNullsForMissingDefaults(defaultValue, value) : value)
   }
-  for (const [key, defaultValue] of Object.entries(defaults))
-    if (defaultValue !== null && !Object.hasOwn(allValues, key)) setOwnProperty(result, key, null)
+  for (const [key, defaultValue] of Object.entries(defaults)) {
+    const isDefaultMissing = defaultValue !== null && !Object.hasOwn(allValues, key)
+    if (isDefaultMissing) setOwnProperty(result, key, null)
+  }
   return result
 }

@@ -5,78 +5,141 @@ import { unquoteShellWord, type ShellVariableLookup, shellWordPattern } from './
 // resolved.
 
 /**
- * A file in a script or guide: a here-document (`cat > values.yaml <<EOF`), a here-string of PowerShell or a
- * code block.
+ * Content that a script or guide spells out, and that a command may read as a file or as its standard input.
+ * It is a here-document (`cat > values.yaml <<EOF`), a here-string of PowerShell, a quoted string
+ * (`echo "a: 1" > values.yaml`) or a code block.
  */
 export interface WrittenFile {
   /**
-   * Null for text that is passed on directly, and for a code block without a name. `${NAME}` for the text of
-   * a variable.
+   * The file that receives the content, or `${NAME}` for a variable. Null if the content is passed directly
+   * to a command, or is a code block without a name.
    */
   readonly name: string | null
-  /** Whether it is a code block of a guide. */
   readonly isBlock: boolean
   /** Whether it is added to the end of the file: `>>`. */
   readonly isAppended: boolean
   /** Whether it is only shown to the user, like the help of a script. */
   readonly isShown: boolean
-  /** Whether it is a word of a command, so that its lines are not those of the text. */
+  /** Its quotes and escapes were removed, so positions in `text` do not correspond to those in the script. */
   readonly isEchoed?: true
-  /** Without the indentation that all lines have. */
+  /** The content, without the indentation that all of its lines have. */
   readonly text: string
+  /** The width of that indentation. */
   readonly indent: number
-  /** Its first line, from 0. */
+  /** The line of the script in which it starts, from 0. */
   readonly line: number
 }
 
+/** A statement with a quoted string: `echo -e "a" > b` or `NAME="a"`. */
+interface StringStatement {
+  readonly startOffset: number
+  /** `echo` or `printf`; null for an assignment. */
+  readonly program: string | null
+  readonly flags: string
+  /** The assigned variable; null for `echo` and `printf`. */
+  readonly variable: string | null
+  readonly quotedString: string
+  readonly redirection: Redirection | null
+}
+
+interface Redirection {
+  /** Null if the output goes to another command. */
+  readonly quotedFileName: string | null
+  readonly isAppended: boolean
+}
+
+/** Matches `echo -e `, `printf ` or `export NAME=` before a quote. */
+const echoOrAssignmentPattern =
+  /(?<![\w-])(?<program>echo|printf)[ \t]+(?<flags>-[en]+[ \t]+)?(?=["'])|^[ \t]*(?:export |local )?(?<variable>\w+)=(?=["'])/gm
 /**
- * Matches `echo -e `, `printf ` or `export NAME=` before a quote. Captures the program, flags and variable.
+ * Matches `>`, `>>`, `| tee` or `| tee -a` before a file name, but not `>&2`. Otherwise it matches a `|` or
+ * `)`, which passes the output to another command.
  */
-const echoOrAssignment =
-  /(?<![\w-])(echo|printf)[ \t]+(-[en]+[ \t]+)?(?=["'])|^[ \t]*(?:export |local )?(\w+)=(?=["'])/gm
-/** Matches what follows the text: `>`, `>>` or `| tee -a` (captured), or else `|` or `)`. */
-const redirection = /[ \t]*(?:(>>?|\|[ \t]*tee(?: -a)?)[ \t]*(?!&)|[|)])/y
+const redirectionPattern = /[ \t]*(?:(?<fileOperator>>>?|\|[ \t]*tee(?: -a)?)[ \t]*(?!&)|[|)])/y
 
 /**
- * Finds the texts that `echo` or `printf` write to a file or another command, and multi-line texts that are
- * assigned to a variable.
+ * Finds the strings that `echo` or `printf` write to a file or another command, and multi-line strings that
+ * are assigned to a variable.
  */
 export function findEchoedFiles(
-  text: string,
-  getLineVariables: (line: number) => ShellVariableLookup,
+  script: string,
+  getLineVariables: (lineIndex: number) => ShellVariableLookup,
 ): readonly WrittenFile[] {
-  const { lineStarts } = indexTextPositions(text)
-  const files: WrittenFile[] = []
-  let consumedOffset = 0
-  for (const { index, 0: head, 1: program, 2: flags = '', 3: variable } of text.matchAll(echoOrAssignment)) {
-    if (index < consumedOffset) continue
-    // These patterns are sticky: they match exactly at `lastIndex`.
-    shellWordPattern.lastIndex = index + head.length
-    const argument = shellWordPattern.exec(text)?.[0] ?? ''
-    consumedOffset = index + head.length + argument.length
-    redirection.lastIndex = consumedOffset
-    const [redirectionText, redirect] = redirection.exec(text) ?? []
-    const isFile = variable === undefined ? redirectionText !== undefined : argument.includes('\n')
-    if (!isFile) continue
-    const line = findLineIndex(lineStarts, index)
-    const variables = getLineVariables(line)
-    shellWordPattern.lastIndex = consumedOffset + (redirectionText?.length ?? 0)
-    const file =
-      redirect === undefined ? null : unquoteShellWord(shellWordPattern.exec(text)?.[0] ?? '', variables)
-    const content = unquoteShellWord(argument, variables).replaceAll('\r', '')
-    const hasEscapes = program === 'printf' || flags.includes('e')
-    files.push({
-      name: variable === undefined ? file : `\${${variable}}`,
+  const { lineStarts } = indexTextPositions(script)
+  const fileStatements = findStringStatements(script).filter(canSupplyFile)
+  return fileStatements.map((statement): WrittenFile => {
+    const lineIndex = findLineIndex(lineStarts, statement.startOffset)
+    const variables = getLineVariables(lineIndex)
+    return {
+      name: resolveDestinationName(statement, variables),
       isBlock: false,
-      isAppended: redirect === '>>' || redirect?.endsWith('-a') === true,
+      isAppended: statement.redirection?.isAppended ?? false,
       isShown: false,
       isEchoed: true,
-      text:
-        (hasEscapes ? content.replaceAll(String.raw`\n`, '\n') : content) +
-        (program === 'printf' ? '' : '\n'),
+      text: resolveContent(statement, variables),
       indent: 0,
-      line,
-    })
+      line: lineIndex,
+    }
+  })
+}
+
+function findStringStatements(script: string): readonly StringStatement[] {
+  const statements: StringStatement[] = []
+  let lastStringEnd = 0
+  for (const match of script.matchAll(echoOrAssignmentPattern)) {
+    const isInsideLastString = match.index < lastStringEnd
+    if (isInsideLastString) continue
+    const { program = null, flags = '', variable = null } = match.groups ?? {}
+    const stringStart = match.index + match[0].length
+    const quotedString = readShellWord(script, stringStart)
+    lastStringEnd = stringStart + quotedString.length
+    const redirection = readRedirection(script, lastStringEnd)
+    statements.push({ startOffset: match.index, program, flags, variable, quotedString, redirection })
   }
-  return files
+  return statements
+}
+
+function readRedirection(script: string, offset: number): Redirection | null {
+  const match = matchAtOffset(redirectionPattern, script, offset)
+  if (!match) return null
+  const fileOperator = match.groups?.['fileOperator']
+  if (fileOperator === undefined) return { quotedFileName: null, isAppended: false }
+  return {
+    quotedFileName: readShellWord(script, offset + match[0].length),
+    isAppended: fileOperator === '>>' || fileOperator.endsWith('-a'),
+  }
+}
+
+function readShellWord(script: string, offset: number): string {
+  return matchAtOffset(shellWordPattern, script, offset)?.[0] ?? ''
+}
+
+function matchAtOffset(stickyPattern: RegExp, script: string, offset: number): RegExpExecArray | null {
+  stickyPattern.lastIndex = offset
+  return stickyPattern.exec(script)
+}
+
+/**
+ * A variable must have several lines to count as a file. The output of `echo` must not go to the terminal.
+ */
+function canSupplyFile({ variable, quotedString, redirection }: StringStatement): boolean {
+  if (variable !== null) return quotedString.includes('\n')
+  return redirection !== null
+}
+
+function resolveDestinationName(statement: StringStatement, variables: ShellVariableLookup): string | null {
+  if (statement.variable !== null) return `\${${statement.variable}}`
+  const quotedFileName = statement.redirection?.quotedFileName ?? null
+  return quotedFileName === null ? null : unquoteShellWord(quotedFileName, variables)
+}
+
+function resolveContent(
+  { program, flags, quotedString }: StringStatement,
+  variables: ShellVariableLookup,
+): string {
+  const unquotedString = unquoteShellWord(quotedString, variables).replaceAll('\r', '')
+  const shouldExpandEscapes = program === 'printf' || flags.includes('e')
+  const content = shouldExpandEscapes ? unquotedString.replaceAll(String.raw`\n`, '\n') : unquotedString
+  // Unlike `echo`, `printf` adds no line break.
+  return program === 'printf' ? content : `${content}\n`
 }

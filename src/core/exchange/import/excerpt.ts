@@ -9,14 +9,22 @@ import { createImportFailure, type ImportFailure, type ImportNote, createCaution
 // Reads an excerpt: a Kubernetes object, such as a HelmRelease, that was pasted without its first lines. The
 // kind is guessed from typical fields, and the missing levels are added.
 
-interface Shape {
+/** The fields by which a kind of object is recognised. */
+interface KindSignature {
   readonly kind: string
   readonly apiVersion: string
-  /** Fields that identify the kind, also without the levels above them. */
+  /**
+   * Each of these fields identifies the kind, also without its outer levels. The key `0` stands for a list.
+   */
   readonly fields: readonly Path[]
+  /** Many other kinds have these fields too, so they do not count if the text names another kind. */
+  readonly isAmbiguous?: true
 }
 
-const shapes: readonly Shape[] = [
+/** An object that was rebuilt from an excerpt, and the number of outer levels that had to be added. */
+type RebuiltObject = Pick<ObjectInDocument, 'object' | 'omittedOuterLevels'>
+
+const kindSignatures: readonly KindSignature[] = [
   {
     kind: 'HelmRelease',
     apiVersion: 'helm.toolkit.fluxcd.io/v2',
@@ -64,92 +72,127 @@ const shapes: readonly Shape[] = [
     ],
   },
   // Last, because other kinds have this field as well.
-  { kind: 'HelmRelease', apiVersion: 'helm.toolkit.fluxcd.io/v2', fields: [['spec', 'values']] },
+  {
+    kind: 'HelmRelease',
+    apiVersion: 'helm.toolkit.fluxcd.io/v2',
+    fields: [['spec', 'values']],
+    isAmbiguous: true,
+  },
 ]
 
 /** An excerpt usually starts at `spec` or one or two levels below. */
 const maxMissingLevels = 2
+const maxShownKindLength = 60
+/** Matches a line with a key, such as `  chart: vcluster` or `- name: a`. */
+const keyLinePattern = /^(?<indentation> *)(?:- +)?(?<key>[\w-]+):(?: |$)/
+/** Matches the keys that are typical of an object that installs a chart. */
+const releaseKeyPattern = /^(?:chart|repoURL|helm|helmRelease|values\w*|parameters|targetRevision)$/
 
 /**
  * Finds the release in an excerpt, or in an object of an unknown kind, which is usually a typo. Returns null
  * for all other documents.
  */
 export function findReleaseInExcerpt(
-  { value, document }: ParsedDocument,
+  { value: excerpt, document }: ParsedDocument,
   otherObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {
-  const completed = typeof value === 'object' && value !== null ? completeObject(value) : null
-  if (!completed) return null
-  const placed: ObjectInDocument = { ...completed, path: [], document: document, documentValue: value }
-  const [release] = findReleasesInObjects([placed], otherObjects)
-  if (!release?.ok) return release ?? null
+  if (typeof excerpt !== 'object' || excerpt === null) return null
+  const rebuilt = rebuildObject(excerpt)
+  if (!rebuilt) return null
+  // The fields are read from the rebuilt object, but their positions from the document as it was pasted.
+  const objectInDocument: ObjectInDocument = { ...rebuilt, path: [], document, documentValue: excerpt }
+  const [result] = findReleasesInObjects([objectInDocument], otherObjects)
+  if (!result) return null
+  if (!result.ok) return result
   // Unrelated documents can have fields of the same names, so a match needs a chart or values.
-  if (release.chart.name === null && Object.keys(release.values).length === 0) return null
-  return { ...release, notes: [noteExcerpt(value, completed.object), ...release.notes] }
-}
-
-/** Rebuilds the whole object, and returns it with the number of levels that the text lacks. */
-function completeObject(value: Json): Pick<ObjectInDocument, 'object' | 'omittedOuterLevels'> | null {
-  const kind = readNonEmptyText(value, ['kind'])
-  // An object with a `kind` starts at its top level.
-  const levelLimit = kind === null ? maxMissingLevels : 0
-  for (let missingLevels = 0; missingLevels <= levelLimit; missingLevels++)
-    for (const { kind: shapeKind, apiVersion, fields } of shapes) {
-      const field = fields.find(
-        (path) =>
-          canIdentifyPath(path, missingLevels) && isNonEmpty(getAtPath(value, path.slice(missingLevels))),
-      )
-      // Many other kinds have `spec.values`, so it only counts if the kind is absent or spells HelmRelease.
-      if (!field || (field.join('.') === 'spec.values' && !/^(?:helmrelease)?$/i.test(kind ?? ''))) continue
-      // Wrap the excerpt in the missing keys, from the inside out. The key `0` stands for a list.
-      const object = field
-        .slice(0, missingLevels)
-        .reduceRight<Json>((child, key) => (key === '0' ? [child] : { [key]: child }), value)
-      return isObject(object)
-        ? { object: { ...object, apiVersion, kind: shapeKind }, omittedOuterLevels: missingLevels }
-        : null
-    }
-  return null
+  const hasChartOrValues = result.chart.name !== null || Object.keys(result.values).length > 0
+  if (!hasChartOrValues) return null
+  return { ...result, notes: [createAssumedKindNote(excerpt, rebuilt.object), ...result.notes] }
 }
 
 /**
- * Checks whether a path still identifies a kind without its first levels. One key is not enough, and a text
- * that starts at `spec` lacks no level.
+ * Adds the kind and as few outer levels as possible. For example, `chartRef: {name: a}` becomes a HelmRelease
+ * with `spec.chartRef`.
  */
-const canIdentifyPath = (path: Path, missingLevels: number): boolean =>
-  missingLevels === 0 || (path.length > missingLevels + 1 && path[missingLevels] !== 'spec')
+function rebuildObject(excerpt: Json): RebuiltObject | null {
+  const kindInText = readNonEmptyText(excerpt, ['kind'])
+  const possibleSignatures = kindSignatures.filter((signature) => isSignaturePossible(signature, kindInText))
+  // An object with a `kind` starts at its top level.
+  const levelLimit = kindInText === null ? maxMissingLevels : 0
+  for (let missingLevels = 0; missingLevels <= levelLimit; missingLevels++) {
+    for (const { kind, apiVersion, fields } of possibleSignatures) {
+      const fieldPath = fields.find((path) => hasIdentifyingField(excerpt, path, missingLevels))
+      if (!fieldPath) continue
+      const object = wrapInKeys(excerpt, fieldPath.slice(0, missingLevels))
+      if (!isObject(object)) return null
+      return { object: { ...object, apiVersion, kind }, omittedOuterLevels: missingLevels }
+    }
+  }
+  return null
+}
 
-const isNonEmpty = (value: Json | undefined): boolean =>
-  typeof value === 'object' && value !== null
-    ? Object.keys(value).length > 0
-    : typeof value === 'string' && value !== ''
+function isSignaturePossible(signature: KindSignature, kindInText: string | null): boolean {
+  if (!signature.isAmbiguous || kindInText === null) return true
+  return kindInText.toLowerCase() === signature.kind.toLowerCase()
+}
 
-function noteExcerpt(value: Json, object: JsonObject): ImportNote {
-  const writtenKind = readNonEmptyText(value, ['kind'])
-  const assumedKind = readNonEmptyText(object, ['kind']) ?? ''
+/** Checks whether an excerpt has a field, assuming that the first keys of the field's path were cut off. */
+function hasIdentifyingField(excerpt: Json, fieldPath: Path, missingLevels: number): boolean {
+  const pathInExcerpt = fieldPath.slice(missingLevels)
+  // A single key is too little to identify a kind.
+  if (pathInExcerpt.length < 2) return false
+  // If an excerpt starts with `spec`, that is taken for the `spec` of the object, and not for a nested one.
+  const startsAtNestedSpec = missingLevels > 0 && pathInExcerpt[0] === 'spec'
+  return !startsAtNestedSpec && hasContent(getAtPath(excerpt, pathInExcerpt))
+}
+
+/** Checks whether a value is a string, list or map that is not empty. */
+function hasContent(value: Json | undefined): boolean {
+  if (typeof value === 'string') return value !== ''
+  return typeof value === 'object' && value !== null && Object.keys(value).length > 0
+}
+
+/** With the keys `a` and `0`, the value 1 becomes `{ a: [1] }`. */
+function wrapInKeys(value: Json, keys: Path): Json {
+  let wrappedValue = value
+  for (const key of keys.toReversed()) {
+    wrappedValue = key === '0' ? [wrappedValue] : { [key]: wrappedValue }
+  }
+  return wrappedValue
+}
+
+function createAssumedKindNote(excerpt: Json, rebuiltObject: JsonObject): ImportNote {
+  const kindInText = readNonEmptyText(excerpt, ['kind'])
+  const assumedKind = readNonEmptyText(rebuiltObject, ['kind']) ?? ''
   const message =
-    writtenKind === null || writtenKind === assumedKind
+    kindInText === null || kindInText === assumedKind
       ? t`The first lines are missing. The text is read as part of an object of the kind ${assumedKind}.`
-      : t`The kind "${writtenKind.slice(0, 60)}" is not known. The text is read as ${assumedKind}.`
+      : t`The kind "${kindInText.slice(0, maxShownKindLength)}" is not known. The text is read as ${assumedKind}.`
   return createCautionNote(message)
 }
 
 /**
- * Explains why the indentation of an excerpt is invalid: its first line is further in than a later one. Null
- * for other texts.
+ * Explains why the indentation of an excerpt is invalid: its first line is further in than a later one.
+ * Returns null for other texts.
  */
 export function explainCutExcerpt(text: string): ImportFailure | null {
-  const lines = text.split(/\r\n?|\n/)
-  const keys = lines.flatMap((line, index) => {
-    const [, indent, key] = /^( *)(?:- +)?([\w-]+):(?: |$)/.exec(line) ?? []
-    return indent === undefined ? [] : [{ indent: indent.length, key, line: index + 1 }]
-  })
-  const [firstKey] = keys
-  const lessIndentedKey = keys.find(({ indent }) => indent < (firstKey?.indent ?? 0))
-  const isRelease = keys.some(({ key = '' }) =>
-    /^(?:chart|repoURL|helm|helmRelease|values\w*|parameters|targetRevision)$/.test(key),
-  )
-  if (!firstKey || !lessIndentedKey || !isRelease) return null
-  const message = t`Line ${lessIndentedKey.line} is indented less than the first one, so the first lines of the object are missing. Copy it from its beginning.`
-  return createImportFailure('unrecognised', message, firstKey.line)
+  const keyLines = listKeyLines(text)
+  const [firstKeyLine] = keyLines
+  if (!firstKeyLine) return null
+  const lessIndentedLine = keyLines.find(({ indent }) => indent < firstKeyLine.indent)
+  const hasReleaseKey = keyLines.some(({ key }) => releaseKeyPattern.test(key))
+  if (!lessIndentedLine || !hasReleaseKey) return null
+  const message = t`Line ${lessIndentedLine.lineNumber} is indented less than the first one, so the first lines of the object are missing. Copy it from its beginning.`
+  return createImportFailure('unrecognised', message, firstKeyLine.lineNumber)
+}
+
+function listKeyLines(text: string): readonly { key: string; indent: number; lineNumber: number }[] {
+  const keyLines = []
+  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
+    const groups = keyLinePattern.exec(line)?.groups
+    if (!groups) continue
+    const { key = '', indentation = '' } = groups
+    keyLines.push({ key, indent: indentation.length, lineNumber: index + 1 })
+  }
+  return keyLines
 }

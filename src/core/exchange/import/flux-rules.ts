@@ -7,72 +7,26 @@ import { toNameAndNamespace } from './found-release.ts'
 import { parseSetOption, type SetOption } from './helm-set.ts'
 import type { FieldText, ObjectFields } from './object-fields.ts'
 import { buildSetOption, buildSetStringOption } from './set-options.ts'
+import type { InstalledBy } from './result.ts'
 
 // Reproduces how Flux turns a HelmRelease into a Helm call: the release name, the chart and the order of
-// `valuesFrom`.
+// `valuesFrom`. The functions return whole fields where possible, because a field from a repository also
+// knows its line.
 
-const maxReleaseNameLength = 53
-/** The timeout that we recommend. Only a longer one is reported. */
-const recommendedTimeoutMinutes = 10
+/** The name and namespace of the HelmRelease object, and its settings that our commands must respect. */
+type HelmReleaseObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>
 
-/**
- * Returns the Helm release of a HelmRelease. Flux shortens names that are too long for Helm. Source:
- * fluxcd/helm-controller, internal/release.
- */
-export function readFluxRelease<Text extends FieldText>({ text }: ObjectFields<Text>) {
-  // `text(...path)` returns a field as an object with its `value`, or null if the field is missing.
-  const [objectName, targetNamespace] = [text('metadata', 'name'), text('spec', 'targetNamespace')]
-  const name =
-    text('spec', 'releaseName') ??
-    (objectName && targetNamespace
-      ? { ...objectName, value: `${targetNamespace.value}-${objectName.value}` }
-      : objectName)
-  const storageNamespace = toNameAndNamespace(null, text('spec', 'storageNamespace')?.value ?? null).namespace
-  const timeout = parseDuration((text('spec', 'upgrade', 'timeout') ?? text('spec', 'timeout'))?.value ?? '')
-  const timeoutMinutes = timeout.ok ? Math.ceil(timeout.value / 60) : 0
-  return {
-    name: name && { ...name, value: shortenReleaseName(name.value) },
-    namespace: targetNamespace ?? text('metadata', 'namespace'),
-    installerObject: {
-      ...toNameAndNamespace(objectName?.value ?? null, text('metadata', 'namespace')?.value ?? null),
-      ...(storageNamespace !== undefined && { storageNamespace }),
-      ...(timeoutMinutes > recommendedTimeoutMinutes && { timeoutMinutes }),
-    },
-  }
+interface FluxReleaseSettings<Field> {
+  /** The name of the Helm release. */
+  readonly name: Field | null
+  /** The namespace in which the chart is installed. */
+  readonly namespace: Field | null
+  readonly installerObject: HelmReleaseObject
 }
 
-function shortenReleaseName(name: string): string {
-  if (name.length <= maxReleaseNameLength || isPlaceholder(name)) return name
-  const hash = sha256(name).slice(0, 12)
-  return `${name.slice(0, maxReleaseNameLength - hash.length - 1)}-${hash}`
-}
-
-/**
- * Returns the object that a field such as `spec.chartRef` names. The namespace is null if it is not known.
- */
-export const readFluxObjectReference = ({ text }: ObjectFields, ...path: readonly string[]) => ({
-  kind: text(...path, 'kind')?.value ?? '',
-  name: text(...path, 'name')?.value ?? '',
-  namespace: (text(...path, 'namespace') ?? text('metadata', 'namespace'))?.value ?? null,
-})
-
-/**
- * Reads the chart of an OCIRepository, or of the HelmChart settings at a path. Flux prefers a digest to a
- * range, and a range to a tag.
- */
-export function readFluxChart<Text extends FieldText>(
-  { text }: ObjectFields<Text>,
-  ...path: readonly string[]
-) {
-  const [version = null] = ['digest', 'semver', 'tag'].flatMap((field) => text(...path, 'ref', field) ?? [])
-  return {
-    name: text(...path, 'url') ?? text(...path, 'chart'),
-    version: version ?? text(...path, 'version'),
-  }
-}
-
-/** An item of `valuesFrom`: a values file, or with a target a single value. */
+/** An item of `valuesFrom`: a values file or, with a `targetPath`, a single value. */
 export interface ValuesReference {
+  /** The position in `valuesFrom`. */
   readonly index: number
   readonly kind: string
   readonly name: string
@@ -82,47 +36,178 @@ export interface ValuesReference {
   readonly isOptional: boolean
 }
 
+interface OrderedValuesReferences {
+  readonly before: readonly ValuesReference[]
+  readonly after: readonly ValuesReference[]
+}
+
+const maxReleaseNameLength = 53
+const nameHashLength = 12
+/** The timeout that we recommend. Only a longer one is reported. */
+const recommendedTimeoutMinutes = 10
+const secondsPerMinute = 60
+/** Matches `"a"` or `'a'`. */
+const quotedValuePattern = /^(?<quote>['"]).*\k<quote>$/s
+const surroundingQuotesPattern = /^['"]+|['"]+$/g
+
 /**
- * Splits the items of `valuesFrom` into those that Flux applies before and after `spec.values`. An item with
- * a `targetPath` overrides `spec.values`, but is otherwise overridden by later files. Source: fluxcd/pkg,
- * chartutil.
+ * Returns the name and namespace of the Helm release that a HelmRelease installs, and those of the object
+ * itself.
  */
-export function orderFluxValuesReferences({ items }: ObjectFields, inlineValues: Json | undefined) {
-  const references = items('spec', 'valuesFrom').map(({ text }, index): ValuesReference => ({
-    index,
-    kind: text('kind')?.value ?? 'Secret',
-    name: text('name')?.value ?? '',
-    key: text('valuesKey')?.value ?? 'values.yaml',
-    target: text('targetPath')?.value ?? null,
-    isLiteral: text('literal')?.value === 'true',
-    isOptional: text('optional')?.value === 'true',
-  }))
-  const appliesAfterInlineValues = ({ target }: ValuesReference): boolean =>
-    target !== null && overridesTarget(inlineValues, target)
+export function readFluxRelease<Field extends FieldText>(
+  helmRelease: ObjectFields<Field>,
+): FluxReleaseSettings<Field> {
   return {
-    before: references.filter((reference) => !appliesAfterInlineValues(reference)),
-    after: references.filter(appliesAfterInlineValues),
+    name: readReleaseName(helmRelease),
+    namespace: helmRelease.text('spec', 'targetNamespace') ?? helmRelease.text('metadata', 'namespace'),
+    installerObject: readHelmReleaseObject(helmRelease),
+  }
+}
+
+function readReleaseName<Field extends FieldText>(helmRelease: ObjectFields<Field>): Field | null {
+  const nameField = helmRelease.text('spec', 'releaseName') ?? deriveDefaultReleaseName(helmRelease)
+  if (!nameField) return null
+  return { ...nameField, value: shortenReleaseName(nameField.value) }
+}
+
+/** The default is the name of the object, with `targetNamespace` in front if that is set. */
+function deriveDefaultReleaseName<Field extends FieldText>(helmRelease: ObjectFields<Field>): Field | null {
+  const nameField = helmRelease.text('metadata', 'name')
+  const namespaceField = helmRelease.text('spec', 'targetNamespace')
+  if (!nameField || !namespaceField) return nameField
+  return { ...nameField, value: `${namespaceField.value}-${nameField.value}` }
+}
+
+/**
+ * Flux replaces the end of a name that is too long for Helm with a hash. Source: fluxcd/helm-controller,
+ * internal/release.
+ */
+function shortenReleaseName(name: string): string {
+  if (name.length <= maxReleaseNameLength || isPlaceholder(name)) return name
+  const suffix = `-${sha256(name).slice(0, nameHashLength)}`
+  return name.slice(0, maxReleaseNameLength - suffix.length) + suffix
+}
+
+function readHelmReleaseObject(helmRelease: ObjectFields): HelmReleaseObject {
+  const name = helmRelease.text('metadata', 'name')?.value ?? null
+  const namespace = helmRelease.text('metadata', 'namespace')?.value ?? null
+  let object: HelmReleaseObject = toNameAndNamespace(name, namespace)
+
+  const storageNamespace = readStorageNamespace(helmRelease)
+  if (storageNamespace !== undefined) object = { ...object, storageNamespace }
+  const timeoutMinutes = readUpgradeTimeoutMinutes(helmRelease)
+  if (timeoutMinutes > recommendedTimeoutMinutes) object = { ...object, timeoutMinutes }
+  return object
+}
+
+/**
+ * Returns the namespace in which Flux stores the Helm release, or undefined if it is missing or a
+ * placeholder.
+ */
+function readStorageNamespace(helmRelease: ObjectFields): string | undefined {
+  const namespaceOrPlaceholder = helmRelease.text('spec', 'storageNamespace')?.value ?? null
+  return toNameAndNamespace(null, namespaceOrPlaceholder).namespace
+}
+
+/** Returns 0 if the timeout is missing or invalid. */
+function readUpgradeTimeoutMinutes(helmRelease: ObjectFields): number {
+  const timeoutField = helmRelease.text('spec', 'upgrade', 'timeout') ?? helmRelease.text('spec', 'timeout')
+  const timeoutSeconds = parseDuration(timeoutField?.value ?? '')
+  return timeoutSeconds.ok ? Math.ceil(timeoutSeconds.value / secondsPerMinute) : 0
+}
+
+/**
+ * Returns the object that a field such as `spec.chartRef` names. The namespace is null if it is not known.
+ */
+export function readFluxObjectReference(
+  fields: ObjectFields,
+  ...path: readonly string[]
+): { kind: string; name: string; namespace: string | null } {
+  const namespaceField = fields.text(...path, 'namespace') ?? fields.text('metadata', 'namespace')
+  return {
+    kind: fields.text(...path, 'kind')?.value ?? '',
+    name: fields.text(...path, 'name')?.value ?? '',
+    namespace: namespaceField?.value ?? null,
   }
 }
 
 /**
- * Checks whether merging the values would replace the value at a `targetPath`. Lists are replaced as a whole.
+ * Reads the chart of an OCIRepository, or of the HelmChart settings at a path. Flux prefers a digest to a
+ * range, and a range to a tag.
  */
-function overridesTarget(values: Json | undefined, target: string): boolean {
-  // Parse the target like the key of a `--set` option. A number among the steps is a list index.
-  const [assignment] = parseSetOption(`${target}=`, 'string').assignments
-  let node = values
-  for (const step of assignment?.pathSegments ?? []) {
-    if (!isObject(node) || typeof step === 'number') break
-    node = getAtPath(node, [step])
+export function readFluxChart<Field extends FieldText>(
+  fields: ObjectFields<Field>,
+  ...path: readonly string[]
+): { name: Field | null; version: Field | null } {
+  return {
+    name: fields.text(...path, 'url') ?? fields.text(...path, 'chart'),
+    version:
+      fields.text(...path, 'ref', 'digest') ??
+      fields.text(...path, 'ref', 'semver') ??
+      fields.text(...path, 'ref', 'tag') ??
+      fields.text(...path, 'version'),
   }
-  return assignment !== undefined && node !== undefined
+}
+
+/**
+ * Splits the items of `valuesFrom` into those to apply before and after the inline values (`spec.values`). In
+ * general, the inline values come last and win. But an item with a `targetPath` wins against them, so it
+ * moves behind them if both set the same value. Otherwise it keeps its place, where later items can override
+ * it. Source: fluxcd/pkg, chartutil.
+ */
+export function orderFluxValuesReferences(
+  helmRelease: ObjectFields,
+  inlineValues: Json | undefined,
+): OrderedValuesReferences {
+  const references = helmRelease.items('spec', 'valuesFrom').map(readValuesReference)
+  const hasConflictWithInlineValues = (reference: ValuesReference): boolean =>
+    reference.target !== null && wouldValuesReplacePath(inlineValues, reference.target)
+  return {
+    before: references.filter((reference) => !hasConflictWithInlineValues(reference)),
+    after: references.filter(hasConflictWithInlineValues),
+  }
+}
+
+function readValuesReference(item: ObjectFields, index: number): ValuesReference {
+  return {
+    index,
+    kind: item.text('kind')?.value ?? 'Secret',
+    name: item.text('name')?.value ?? '',
+    key: item.text('valuesKey')?.value ?? 'values.yaml',
+    target: item.text('targetPath')?.value ?? null,
+    isLiteral: item.text('literal')?.value === 'true',
+    isOptional: item.text('optional')?.value === 'true',
+  }
+}
+
+/**
+ * Checks whether merging the values would replace the value at a path. Lists are replaced as a whole, so
+ * `{ a: [] }` replaces `a[0].b`.
+ */
+function wouldValuesReplacePath(values: Json | undefined, targetPath: string): boolean {
+  const segments = parseTargetPath(targetPath)
+  if (!segments) return false
+  let value = values
+  for (const segment of segments) {
+    const isListIndex = typeof segment === 'number'
+    if (isListIndex || !isObject(value)) break
+    value = getAtPath(value, [segment])
+  }
+  return value !== undefined
+}
+
+/**
+ * Splits `a[0].b` into `a`, 0 and `b`. The syntax is that of the key in `--set key=value`, so we use that
+ * parser.
+ */
+function parseTargetPath(targetPath: string): readonly (string | number)[] | undefined {
+  const [assignment] = parseSetOption(`${targetPath}=`, 'string').assignments
+  return assignment?.pathSegments
 }
 
 /** Flux sets a `targetPath` like `--set`. It removes quotes, which make the value a string. */
-export function buildTargetPathOption(target: string, value: string, isLiteral: boolean): SetOption {
-  if (isLiteral) return buildSetStringOption(target, value)
-  return /^(['"]).*\1$/s.test(value)
-    ? buildSetOption(target, value.replaceAll(/^['"]+|['"]+$/g, ''), 'string')
-    : buildSetOption(target, value)
+export function buildTargetPathOption(targetPath: string, value: string, isLiteral: boolean): SetOption {
+  if (isLiteral) return buildSetStringOption(targetPath, value)
+  if (!quotedValuePattern.test(value)) return buildSetOption(targetPath, value)
+  return buildSetOption(targetPath, value.replaceAll(surroundingQuotesPattern, ''), 'string')
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
+import { type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import {
@@ -25,154 +25,207 @@ import {
   type ReferencedValues,
   findReferencedText,
 } from './references.ts'
-import { type ImportNote, createNotIncludedNote } from './result.ts'
+import { type ImportFailure, type ImportNote, type InstalledBy, createNotIncludedNote } from './result.ts'
 import { applySetOptions, stringifyValue, buildSetFileOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
-import { buildRelease, type ReleaseReader } from './value-layers.ts'
+import { buildRelease } from './value-layers.ts'
+import type { ObjectInDocument } from './read-documents.ts'
 
-const chartSpecPath = ['spec', 'chart', 'spec']
+// Imports the Helm release of a Flux HelmRelease (API version v2 and its betas), including the values from
+// the Secrets and ConfigMaps in the same text. Source: fluxcd.io/flux/components/helm/helmreleases.
 
-/**
- * Reads the Helm release of a Flux HelmRelease (API version v2 and its betas). Source:
- * fluxcd.io/flux/components/helm/helmreleases.
- */
-export const fluxReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object } = placedObject
-  const apiVersionMatch = readNonEmptyText(object, ['apiVersion'])?.match(
-    /^helm\.toolkit\.fluxcd\.io\/(\w+)$/,
-  )
-  if (!apiVersionMatch || object['kind'] !== 'HelmRelease') return null
-  const fields = createJsonFields(object)
-  const name = readNonEmptyText(object, ['metadata', 'name'])
-  const release = readFluxRelease(fields)
-  const source = findObject(allObjects, readFluxObjectReference(fields, 'spec', 'chartRef'))
-  const { values: referencedValues, sets, notes, usedObjects } = resolveValuesReferences(object, allObjects)
-  return buildRelease(placedObject, {
-    // From lowest to highest precedence: `valuesFrom`, the inline values, and single values.
-    layers: {
-      baseValues: referencedValues,
-      mainValuesSource: { path: ['spec', 'values'] },
-      setOptions: sets,
-    },
-    kind: 'flux',
-    title: `Flux HelmRelease${name === null ? '' : ` ${name}`} (${apiVersionMatch[1]})`,
-    chart: describeChart(fields, source, allObjects),
-    release: toNameAndNamespace(release.name?.value ?? null, release.namespace?.value ?? null),
-    installer: {
-      tool: 'flux',
-      ...release.installerObject,
-      ...(hasRemediation(object) && { isAutomatic: true }),
-      ...(source?.['kind'] === 'OCIRepository' && { tracksDigest: true }),
-    },
-    valuesSourceObjects: [...(source ? [source] : []), ...usedObjects],
-    notes: [
-      ...notes,
-      ...noteChartValuesFiles(object),
-      ...notePostRenderers(object),
-      ...noteStrayValues(object, valuesFields, ['spec', 'values']),
-    ],
-  })
+/** Where the items of `valuesFrom` are looked up. */
+interface ReferenceScope {
+  readonly namespace: string | null
+  readonly allObjects: readonly JsonObject[]
 }
 
 /**
- * Lists, for each map of a HelmRelease, the values-related fields that Flux reads there. Such a field in
- * another map is misplaced.
+ * What `valuesFrom` contributes: `values` are merged before the inline values, and `setOptions` are applied
+ * after them.
  */
-const valuesFields = [
+interface ResolvedValuesFrom extends ReferencedValues {
+  readonly setOptions: readonly SetOption[]
+}
+
+const apiVersionPattern = /^helm\.toolkit\.fluxcd\.io\/(?<version>\w+)$/
+const chartSpecPath = ['spec', 'chart', 'spec']
+const inlineValuesPath = ['spec', 'values']
+const chartValuesFileFields = ['valuesFile', 'valuesFiles']
+
+/**
+ * The maps of a HelmRelease in which we look for misplaced values, each with the fields for values that Flux
+ * does read there.
+ */
+const valuesFieldsByMap: readonly (readonly [mapPath: Path, validFields: readonly string[]])[] = [
+  // Flux reads no values at the top level, or directly in `spec.chart`.
   [[], []],
   [['spec'], ['values', 'valuesFrom']],
   [['spec', 'chart'], []],
-  [chartSpecPath, ['valuesFile', 'valuesFiles']],
-] as const
-
-/** @param source the OCIRepository or HelmChart that the release refers to, if it is in the text */
-function describeChart(
-  release: ObjectFields,
-  source: JsonObject | undefined,
-  allObjects: readonly JsonObject[],
-): FoundRelease['chart'] {
-  const { name, version } = source
-    ? readFluxChart(createJsonFields(source), 'spec')
-    : readFluxChart(release, ...chartSpecPath)
-  const repository = findObject(allObjects, {
-    ...readFluxObjectReference(release, ...chartSpecPath, 'sourceRef'),
-    kind: 'HelmRepository',
-  })
-  return {
-    name: name?.value ?? null,
-    version: version?.value ?? null,
-    repository: readNonEmptyText(repository ?? null, ['spec', 'url']),
-    versionSource: source
-      ? t`the version in ${readNonEmptyText(source, ['kind']) ?? ''}`
-      : t`${'spec.chart.spec.version'} of the HelmRelease`,
-  }
-}
+  [chartSpecPath, chartValuesFileFields],
+]
 
 /** Limits the work, because each reference is parsed. No real file has this many. */
 const maxReferences = 100
 
-/**
- * Resolves `valuesFrom` into the values that `spec.values` overrides, and the single values (`sets`) that
- * override `spec.values`.
- */
-function resolveValuesReferences(
-  object: JsonObject,
+/** Returns null if the object is not a HelmRelease. */
+export function fluxReader(
+  objectInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
-): ReferencedValues & { readonly sets: readonly SetOption[] } {
-  const namespace = readNonEmptyText(object, ['metadata', 'namespace'])
-  // Flux applies these references before and after `spec.values`.
-  const { before, after } = orderFluxValuesReferences(
-    createJsonFields(object),
-    getAtPath(object, ['spec', 'values']),
-  )
+): FoundRelease | ImportFailure | null {
+  const helmRelease = objectInDocument.object
+  const apiVersion = readNonEmptyText(helmRelease, ['apiVersion'])?.match(apiVersionPattern)?.groups?.[
+    'version'
+  ]
+  if (apiVersion === undefined || helmRelease['kind'] !== 'HelmRelease') return null
+
+  const helmReleaseFields = createJsonFields(helmRelease)
+  const { name: nameField, namespace: namespaceField, installerObject } = readFluxRelease(helmReleaseFields)
+  const chartSource = findObject(allObjects, readFluxObjectReference(helmReleaseFields, 'spec', 'chartRef'))
+  const valuesFrom = resolveValuesFrom(helmRelease, allObjects)
+  return buildRelease(objectInDocument, {
+    layers: {
+      baseValues: valuesFrom.values,
+      mainValuesSource: { path: inlineValuesPath },
+      setOptions: valuesFrom.setOptions,
+    },
+    kind: 'flux',
+    title: formatTitle(helmRelease, apiVersion),
+    chart: readChart(helmReleaseFields, chartSource, allObjects),
+    release: toNameAndNamespace(nameField?.value ?? null, namespaceField?.value ?? null),
+    installer: addInstallerBehaviour({ tool: 'flux', ...installerObject }, helmRelease, chartSource),
+    valuesSourceObjects: chartSource ? [chartSource, ...valuesFrom.usedObjects] : valuesFrom.usedObjects,
+    notes: [
+      ...valuesFrom.notes,
+      ...listChartValuesFileNotes(helmRelease),
+      ...listPostRendererNotes(helmRelease),
+      ...noteStrayValues(helmRelease, valuesFieldsByMap, inlineValuesPath),
+    ],
+  })
+}
+
+function formatTitle(helmRelease: JsonObject, apiVersion: string): string {
+  const name = readNonEmptyText(helmRelease, ['metadata', 'name'])
+  return name === null ? `Flux HelmRelease (${apiVersion})` : `Flux HelmRelease ${name} (${apiVersion})`
+}
+
+/** @param chartSource the OCIRepository or HelmChart that `spec.chartRef` names, if it is in the text */
+function readChart(
+  helmReleaseFields: ObjectFields,
+  chartSource: JsonObject | undefined,
+  allObjects: readonly JsonObject[],
+): FoundRelease['chart'] {
+  const { name: nameField, version: versionField } = chartSource
+    ? readFluxChart(createJsonFields(chartSource), 'spec')
+    : readFluxChart(helmReleaseFields, ...chartSpecPath)
+  const repository = findObject(allObjects, {
+    ...readFluxObjectReference(helmReleaseFields, ...chartSpecPath, 'sourceRef'),
+    kind: 'HelmRepository',
+  })
+  return {
+    name: nameField?.value ?? null,
+    version: versionField?.value ?? null,
+    repository: readNonEmptyText(repository ?? null, ['spec', 'url']),
+    versionSource: chartSource
+      ? t`the version in ${readNonEmptyText(chartSource, ['kind']) ?? ''}`
+      : t`${'spec.chart.spec.version'} of the HelmRelease`,
+  }
+}
+
+/**
+ * Records whether Flux undoes a failed upgrade on its own, and whether it adds an OCI digest to the chart
+ * version.
+ */
+function addInstallerBehaviour(
+  installer: InstalledBy,
+  helmRelease: JsonObject,
+  chartSource: JsonObject | undefined,
+): InstalledBy {
+  let result = installer
+  if (canUndoFailedUpgrade(helmRelease)) result = { ...result, isAutomatic: true }
+  if (chartSource?.['kind'] === 'OCIRepository') result = { ...result, tracksDigest: true }
+  return result
+}
+
+/**
+ * Checks whether Flux rolls back or uninstalls after a failed upgrade. A placeholder such as `${retries}`
+ * counts as on, because its value is unknown.
+ */
+function canUndoFailedUpgrade(helmRelease: JsonObject): boolean {
+  const remediationPath = ['spec', 'upgrade', 'remediation']
+  const retries = read.scalarAsString(helmRelease, [...remediationPath, 'retries'])
+  const remediateLastFailure = read.scalarAsString(helmRelease, [...remediationPath, 'remediateLastFailure'])
+  const hasRetries = retries !== '' && retries !== '0'
+  const shouldRemediateLastFailure = remediateLastFailure !== '' && remediateLastFailure !== 'false'
+  return hasRetries || shouldRemediateLastFailure
+}
+
+function resolveValuesFrom(helmRelease: JsonObject, allObjects: readonly JsonObject[]): ResolvedValuesFrom {
+  const scope = { namespace: readNonEmptyText(helmRelease, ['metadata', 'namespace']), allObjects }
+  const inlineValues = getAtPath(helmRelease, inlineValuesPath)
+  const references = orderFluxValuesReferences(createJsonFields(helmRelease), inlineValues)
+  let values: JsonObject = {}
   const notes: ImportNote[] = []
   const usedObjects: JsonObject[] = []
-  const toSetOption = (item: ValuesReference): SetOption => {
-    const referenced = findReferencedText(allObjects, { ...item, namespace })
-    // A value that is not in the text is treated like `--set-file` with a missing file, which produces a
-    // note.
-    if (!referenced) return buildSetFileOption(item.target ?? '', describeReference(item))
-    usedObjects.push(referenced.sourceObject)
-    return buildTargetPathOption(item.target ?? '', referenced.text, item.isLiteral)
+  for (const reference of references.before.slice(0, maxReferences)) {
+    const result = applyReference(values, reference, scope)
+    values = result.values
+    notes.push(...result.notes)
+    usedObjects.push(...result.usedObjects)
   }
-  let values: JsonObject = {}
-  for (const item of before.slice(0, maxReferences)) {
-    const path = ['spec', 'valuesFrom', String(item.index)]
-    const file = item.target === null ? readReferencedValues({ ...item, namespace }, path, allObjects) : null
-    const merged = file
-      ? { ...file, values: mergeValues(values, file.values) }
-      : applySetOptions(values, [toSetOption(item)])
-    values = merged.values
-    notes.push(...merged.notes)
-    usedObjects.push(...(file?.usedObjects ?? []))
+  // Only references with a `targetPath` can come after the inline values.
+  const setOptions: SetOption[] = []
+  for (const reference of references.after.slice(0, maxReferences)) {
+    const result = resolveToSetOption(reference, scope)
+    setOptions.push(result.setOption)
+    usedObjects.push(...result.usedObjects)
   }
-  return { values, sets: after.slice(0, maxReferences).map(toSetOption), notes, usedObjects }
+  return { values, setOptions, notes, usedObjects }
+}
+
+/** Merges a referenced values file into the values, or sets the one value at the reference's `targetPath`. */
+function applyReference(
+  values: JsonObject,
+  reference: ValuesReference,
+  scope: ReferenceScope,
+): ReferencedValues {
+  if (reference.target !== null) {
+    const { setOption, usedObjects } = resolveToSetOption(reference, scope)
+    const result = applySetOptions(values, [setOption])
+    return { values: result.values, notes: result.notes, usedObjects }
+  }
+  const { namespace, allObjects } = scope
+  const itemPath = ['spec', 'valuesFrom', String(reference.index)]
+  const valuesFile = readReferencedValues({ ...reference, namespace }, itemPath, allObjects)
+  return { ...valuesFile, values: mergeValues(values, valuesFile.values) }
+}
+
+/** Turns a reference with a `targetPath` into a `--set` option. */
+function resolveToSetOption(
+  reference: ValuesReference,
+  { namespace, allObjects }: ReferenceScope,
+): { setOption: SetOption; usedObjects: readonly JsonObject[] } {
+  const targetPath = reference.target ?? ''
+  const content = findReferencedText(allObjects, { ...reference, namespace })
+  // A value that is not in the text is treated like `--set-file` with a missing file, which produces a note.
+  if (!content)
+    return { setOption: buildSetFileOption(targetPath, describeReference(reference)), usedObjects: [] }
+  const setOption = buildTargetPathOption(targetPath, content.text, reference.isLiteral)
+  return { setOption, usedObjects: [content.sourceObject] }
 }
 
 /** Returns notes about values files inside the chart, which replace its defaults and which we cannot read. */
-function noteChartValuesFiles(object: JsonObject): readonly ImportNote[] {
-  return ['valuesFile', 'valuesFiles'].flatMap((field) =>
-    toListOfOneOrMany(getAtPath(object, [...chartSpecPath, field]) ?? [])
-      .filter((file) => file !== '')
-      .map((file) => buildValuesElsewhereNote(stringifyValue(file), [...chartSpecPath, field])),
-  )
+function listChartValuesFileNotes(helmRelease: JsonObject): readonly ImportNote[] {
+  return chartValuesFileFields.flatMap((field) => {
+    const fieldPath = [...chartSpecPath, field]
+    const fileNames = toListOfOneOrMany(getAtPath(helmRelease, fieldPath) ?? []).filter((name) => name !== '')
+    return fileNames.map((name) => buildValuesElsewhereNote(stringifyValue(name), fieldPath))
+  })
 }
 
-function notePostRenderers(object: JsonObject): readonly ImportNote[] {
-  if (getAtPath(object, ['spec', 'postRenderers']) === undefined) return []
+function listPostRendererNotes(helmRelease: JsonObject): readonly ImportNote[] {
+  const postRenderersPath = ['spec', 'postRenderers']
+  if (getAtPath(helmRelease, postRenderersPath) === undefined) return []
   const message = t`Changes that Flux makes after rendering are not part of the values.`
-  return [createNotIncludedNote(message, ['spec', 'postRenderers'])]
-}
-
-/**
- * Checks whether Flux rolls back or uninstalls after a failed upgrade. A value that is filled in later may
- * turn that on.
- */
-function hasRemediation(object: JsonObject): boolean {
-  const readSetting = (key: string): string =>
-    read.scalarAsString(object, ['spec', 'upgrade', 'remediation', key])
-  return (
-    !['', '0'].includes(readSetting('retries')) ||
-    !['', 'false'].includes(readSetting('remediateLastFailure'))
-  )
+  return [createNotIncludedNote(message, postRenderersPath)]
 }

@@ -4,224 +4,320 @@ import {
   listHclEntries,
   hclFunctions,
   applyHclOperator,
-  hclOperators,
+  hclOperatorsByPrecedence,
   type HclValue,
   isResolvedHclText,
 } from './hcl-functions.ts'
-import { mapHclAttributes } from './hcl.ts'
+import { mapHclAttributes } from './hcl-positions.ts'
+import { HclTokenStream } from './hcl-tokens.ts'
 
-// Evaluates the `${...}` expressions of Terraform's language (HCL) as far as possible without Terraform. An
-// expression is parsed into a function of the scope, which returns undefined if the value is unknown.
+// Evaluates the `${...}` expressions of Terraform's language (HCL) as far as possible without Terraform. Each
+// expression is parsed by recursive descent into a function that computes its value. Source: HCL native
+// syntax specification.
 
 export interface HclScope {
-  /** The value of `var.teams`, `local.teams` or `each`. */
+  /** Returns the value of a name such as `var.teams`, `local.teams` or `each`. */
   readonly lookUp: (name: string) => HclValue
-  /** The work that is left. Nested loops and locals can multiply it. */
-  readonly budget: { left: number }
+  readonly budget: EvaluationBudget
 }
-
-export const extendHclScope = (scope: HclScope, names: Readonly<Record<string, Json>>): HclScope => ({
-  ...scope,
-  lookUp: (name) => (Object.hasOwn(names, name) ? names[name] : scope.lookUp(name)),
-})
 
 /**
- * Fills the known expressions into a value that the HCL parser returned. All others stay as they are.
- * @param expressionFilter matches the expressions to evaluate
+ * Limits the work, which nested loops and locals can multiply. Each source and each result costs its length.
  */
-export function evaluateHcl(value: Json, scope: HclScope, expressionFilter = /./): Json {
-  if (isObject(value)) return mapHclAttributes(value, (item) => evaluateHcl(item, scope, expressionFilter))
-  if (Array.isArray(value))
-    return (value as readonly Json[]).map((item) => evaluateHcl(item, scope, expressionFilter))
-  if (typeof value !== 'string') return value
-  let text = ''
-  let copiedLength = 0
-  for (const { index } of value.matchAll(/\$\{/g)) {
-    if (index < copiedLength || scope.budget.left < 0) continue
-    const end = findClosingBrace(value, index + 2)
-    const source = value.slice(index + 2, end)
-    scope.budget.left -= source.length
-    const result = expressionFilter.test(source) ? parseHclExpression(source)(scope) : undefined
-    const isWholeString = source.length + '${}'.length === value.length
-    // A string that is one expression takes the type of its result.
-    if (result !== undefined && isWholeString) return result
-    if (result === undefined || typeof result === 'object') continue
-    text += value.slice(copiedLength, index) + String(result)
-    copiedLength = end + 1
-  }
-  return text + value.slice(copiedLength)
+interface EvaluationBudget {
+  left: number
 }
 
-function findClosingBrace(text: string, start: number): number {
-  let depth = 1
-  for (let index = start; index < text.length; index++) {
-    if (text[index] === '{') depth++
-    if (text[index] === '}') depth--
-    if (depth === 0) return index
-  }
-  return text.length
-}
-
+/** Computes the value of a parsed expression. The result is undefined if only Terraform can know it. */
 type Evaluator = (scope: HclScope) => HclValue
+/** Computes an item of a list or map, which is never undefined. */
+type ItemEvaluator = (scope: HclScope) => Json
 
-/** Matches a string, a name, a number, an operator of two characters, or any other character. */
-const tokenPattern = /"(?:\$\{[^{}]*\}|\$(?!\{)|[^"\\$])*"|[A-Za-z_][\w-]*|\d+|[=!<>]=|=>|&&|\|\||\S/g
-const maxTokens = 1000
-/** Limits the recursion of the parser. */
-const maxNestingTokens = 100
-const unknownValue: Evaluator = () => undefined
-const literals = new Map(Object.entries({ true: true, false: false, null: null }))
+/** The parts of `for key, value in collection`, and of the optional `if condition`. */
+interface ForLoop {
+  readonly keyName: string | null
+  readonly valueName: string
+  readonly evaluateCollection: Evaluator
+  readonly evaluateCondition: Evaluator
+}
 
-const buildMap = (pairs: readonly (readonly [HclValue, Json])[]): HclValue =>
-  pairs.every(([key]) => isResolvedHclText(key) || typeof key === 'number')
-    ? Object.fromEntries(pairs.map(([key, value]) => [key as string, value]))
-    : undefined
+const expressionStartPattern = /\$\{/g
+const nonEmptyPattern = /./
+/** Matches a string token, but not the single `"` of a string that is never closed. */
+const stringTokenPattern = /^"./
+const numberTokenPattern = /^\d/
+const nameTokenPattern = /^\w/
+const keywordValues = new Map(Object.entries({ true: true, false: false, null: null }))
+const evaluateAsUnknown: Evaluator = () => undefined
 
 /**
- * Parses an expression by recursive descent. Unsupported syntax makes the whole expression unknown. Source:
- * HCL native syntax specification.
+ * Replaces the known expressions in all strings of a value that the HCL parser returned. Unknown ones stay as
+ * they are.
+ * @param expressionFilter matches the source of the expressions to evaluate; by default, all
  */
-function parseHclExpression(source: string): Evaluator {
-  const tokens = source.match(tokenPattern) ?? []
-  let position = 0
-  const nextToken = (): string => tokens[position++] ?? ''
-  const skipToken = (word: string): boolean => {
-    if (tokens[position] !== word) return false
-    position++
-    return true
-  }
-  /** A syntax error moves the position past the end, which makes the whole expression unknown. */
-  const expectToken = (word: string): void => {
-    if (!skipToken(word)) position = Infinity
-  }
+export function evaluateHcl(value: Json, scope: HclScope, expressionFilter = nonEmptyPattern): Json {
+  const evaluateChild = (child: Json): Json => evaluateHcl(child, scope, expressionFilter)
+  if (isObject(value)) return mapHclAttributes(value, evaluateChild)
+  if (Array.isArray(value)) return (value as readonly Json[]).map(evaluateChild)
+  return typeof value === 'string' ? interpolateString(value, scope, expressionFilter) : value
+}
 
-  function parseItems<T>(closingToken: string, item: () => T): readonly T[] {
-    const items: T[] = []
-    while (position <= tokens.length && !skipToken(closingToken)) {
-      items.push(item())
-      skipToken(',')
-    }
-    return items
+/** Returns a scope with additional names, which hide those of the outer scope. */
+export function extendHclScope(scope: HclScope, valuesByName: Readonly<Record<string, Json>>): HclScope {
+  return {
+    ...scope,
+    lookUp: (name) => (Object.hasOwn(valuesByName, name) ? valuesByName[name] : scope.lookUp(name)),
   }
+}
 
-  function parseExpression(closingToken?: string): Evaluator {
-    const condition = parseOperation(0)
-    const branches = skipToken('?') ? [parseExpression(':'), parseExpression()] : null
-    if (closingToken) expectToken(closingToken)
-    return (scope) => {
-      const value = scope.budget.left < 0 ? undefined : condition(scope)
-      // A result costs as much as it is long.
-      scope.budget.left -= JSON.stringify(value ?? null).length
-      if (!branches) return value
-      return typeof value === 'boolean' ? branches[value ? 0 : 1]?.(scope) : undefined
-    }
+/**
+ * Turns `a-${1 + 1}` into `a-2`. A string that is only one expression takes its type, so `${1 + 1}` is the
+ * number 2.
+ */
+function interpolateString(template: string, scope: HclScope, expressionFilter: RegExp): Json {
+  let output = ''
+  let unreadOffset = 0
+  for (const { index: expressionOffset } of template.matchAll(expressionStartPattern)) {
+    const isInReplacedExpression = expressionOffset < unreadOffset
+    if (isInReplacedExpression || scope.budget.left < 0) continue
+    const source = readUpToClosingBrace(template, expressionOffset + '${'.length)
+    scope.budget.left -= source.length
+    const result = expressionFilter.test(source) ? parseSource(source)(scope) : undefined
+    if (result === undefined) continue
+    const expressionLength = source.length + '${}'.length
+    if (expressionLength === template.length) return result
+    // A list, a map or null cannot be part of a string.
+    if (typeof result === 'object') continue
+    output += template.slice(unreadOffset, expressionOffset) + String(result)
+    unreadOffset = expressionOffset + expressionLength
   }
+  return output + template.slice(unreadOffset)
+}
 
-  /** Parses the binary operators of one precedence level and all higher ones. */
-  function parseOperation(level: number): Evaluator {
-    const operators = hclOperators[level]
-    if (!operators) return parseAccess()
-    let term = parseOperation(level + 1)
-    while (operators.includes(tokens[position] ?? '')) {
-      const [left, operator, right] = [term, nextToken(), parseOperation(level + 1)]
-      term = (scope) => applyHclOperator(operator, left(scope), right(scope))
-    }
-    return term
+/** Returns the text up to the brace that closes the one before `startOffset`, or else up to the end. */
+function readUpToClosingBrace(text: string, startOffset: number): string {
+  let depth = 1
+  for (let offset = startOffset; offset < text.length; offset++) {
+    if (text[offset] === '{') depth++
+    if (text[offset] === '}') depth--
+    if (depth === 0) return text.slice(startOffset, offset)
   }
+  return text.slice(startOffset)
+}
 
-  function parseIdentifier(): Evaluator {
-    const word = nextToken()
-    return () => word
+/** Parses the text between `${` and `}`. Unsupported syntax makes the whole expression unknown. */
+function parseSource(source: string): Evaluator {
+  const tokens = new HclTokenStream(source)
+  if (tokens.isTooComplex()) return evaluateAsUnknown
+  const evaluate = parseExpression(tokens)
+  return tokens.isFullyRead() ? evaluate : evaluateAsUnknown
+}
+
+/** Parses an operation, which may be the condition of `condition ? a : b`. */
+function parseExpression(tokens: HclTokenStream): Evaluator {
+  const evaluateOperation = limitWork(parseOperation(tokens, 0))
+  if (!tokens.skipOptional('?')) return evaluateOperation
+  const evaluateIfTrue = parseTerminatedExpression(tokens, ':')
+  const evaluateIfFalse = parseExpression(tokens)
+  return (scope) => {
+    const condition = evaluateOperation(scope)
+    if (typeof condition !== 'boolean') return undefined
+    return condition ? evaluateIfTrue(scope) : evaluateIfFalse(scope)
   }
+}
 
-  /** Parses an operand with any number of `.name` and `[key]` after it. */
-  function parseAccess(): Evaluator {
-    let term = parseOperand()
-    while (tokens[position] === '.' || tokens[position] === '[') {
-      const [parent, step] = [term, nextToken() === '.' ? parseIdentifier() : parseExpression(']')]
-      term = (scope) => {
-        const key = step(scope)
-        return isResolvedHclText(key) || typeof key === 'number'
-          ? getAtPath(parent(scope) ?? null, [String(key)])
-          : undefined
-      }
-    }
-    return term
+function parseTerminatedExpression(tokens: HclTokenStream, closingToken: string): Evaluator {
+  const evaluate = parseExpression(tokens)
+  tokens.skipRequired(closingToken)
+  return evaluate
+}
+
+/** Charges each result to the budget. Once that is used up, all results are unknown. */
+function limitWork(evaluate: Evaluator): Evaluator {
+  return (scope) => {
+    const value = scope.budget.left < 0 ? undefined : evaluate(scope)
+    scope.budget.left -= JSON.stringify(value ?? null).length
+    return value
   }
+}
 
-  function parseOperand(): Evaluator {
-    const word = nextToken()
-    if (word === '(') return parseExpression(')')
-    if (word === '[') return skipToken('for') ? parseForExpression(']') : parseList()
-    if (word === '{') return skipToken('for') ? parseForExpression('}') : parseMap()
-    if (word === '!') {
-      const inner = parseAccess()
-      return (scope) => applyHclOperator('==', inner(scope), false)
-    }
-    if (/^"./.test(word)) return (scope) => evaluateHcl(word.slice(1, -1), scope)
-    if (/^\d/.test(word)) return () => Number(word)
-    if (literals.has(word)) return () => literals.get(word)
-    if (!/^\w/.test(word)) position = Infinity
-    if (skipToken('(')) {
-      const values = parseItems(')', parseExpression)
-      return (scope) => hclFunctions.get(word)?.(...values.map((argument) => argument(scope)))
-    }
-    const name = (word === 'var' || word === 'local') && skipToken('.') ? `${word}.${nextToken()}` : word
-    return (scope) => scope.lookUp(name)
+/** Parses the binary operators of one precedence level and all higher ones. Level 0 is the lowest. */
+function parseOperation(tokens: HclTokenStream, level: number): Evaluator {
+  const operators = hclOperatorsByPrecedence[level]
+  if (!operators) return parseAccess(tokens)
+  let evaluate = parseOperation(tokens, level + 1)
+  while (operators.includes(tokens.peek())) {
+    const evaluateLeft = evaluate
+    const operator = tokens.take()
+    const evaluateRight = parseOperation(tokens, level + 1)
+    evaluate = (scope) => applyHclOperator(operator, evaluateLeft(scope), evaluateRight(scope))
   }
+  return evaluate
+}
 
-  /**
-   * Parses an item of a list or map. An unknown item keeps its source text, which shows what it depends on.
-   */
-  function parseMember(): (scope: HclScope) => Json {
-    const term = parseExpression()
-    return (scope) => {
-      const value = term(scope)
-      return value === undefined ? `\${unknown(${source.replaceAll(/[{}]/g, ' ')})}` : value
-    }
-  }
-
-  function parseList(): Evaluator {
-    const items = parseItems(']', parseMember)
-    return (scope) => items.map((item) => item(scope))
-  }
-
-  function parseMap(): Evaluator {
-    const pairs = parseItems('}', () => {
-      const key = /^\w/.test(tokens[position] ?? '') ? parseIdentifier() : parseOperand()
-      if (!skipToken(':')) expectToken('=')
-      return [key, parseMember()] as const
-    })
-    return (scope) => buildMap(pairs.map(([key, value]) => [key(scope), value(scope)]))
-  }
-
-  /** Parses `[for k, v in collection : value if condition]`, or the form with `key => value` in braces. */
-  function parseForExpression(closingToken: string): Evaluator {
-    const first = nextToken()
-    const [keyName, valueName] = skipToken(',') ? [first, nextToken()] : ['', first]
-    expectToken('in')
-    const [collection, key, value] = [
-      parseExpression(':'),
-      closingToken === '}' ? parseExpression('=>') : null,
-      parseMember(),
-    ]
-    const condition: Evaluator = skipToken('if') ? parseExpression() : () => true
-    expectToken(closingToken)
-    return (scope) => {
-      const itemScopes = listHclEntries(collection(scope))?.map(([itemKey, itemValue]) =>
-        extendHclScope(scope, { [keyName]: itemKey, [valueName]: itemValue }),
-      )
-      const outcomes = itemScopes?.map(condition)
-      if (!itemScopes || !outcomes?.every((outcome) => typeof outcome === 'boolean')) return undefined
-      const selectedScopes = itemScopes.filter((_, index) => outcomes[index])
-      return key
-        ? buildMap(selectedScopes.map((itemScope) => [key(itemScope), value(itemScope)]))
-        : selectedScopes.map(value)
+/** Parses an operand with any number of `.name` and `[key]` after it. */
+function parseAccess(tokens: HclTokenStream): Evaluator {
+  let evaluate = parseOperand(tokens)
+  while (tokens.peek() === '.' || tokens.peek() === '[') {
+    const evaluateParent = evaluate
+    const isDotAccess = tokens.take() === '.'
+    const evaluateKey = isDotAccess ? parseBareKey(tokens) : parseTerminatedExpression(tokens, ']')
+    evaluate = (scope) => {
+      const key = evaluateKey(scope)
+      return isKnownKey(key) ? getAtPath(evaluateParent(scope) ?? null, [String(key)]) : undefined
     }
   }
+  return evaluate
+}
 
-  if (tokens.length > maxTokens || tokens.filter((token) => '([{!'.includes(token)).length > maxNestingTokens)
-    return unknownValue
-  const term = parseExpression()
-  return position === tokens.length ? term : unknownValue
+/** Parses a name that stands for itself, such as `b` in `a.b` or `{ b = 1 }`. */
+function parseBareKey(tokens: HclTokenStream): Evaluator {
+  const key = tokens.take()
+  return () => key
+}
+
+function isKnownKey(key: HclValue): key is string | number {
+  return isResolvedHclText(key) || typeof key === 'number'
+}
+
+function parseOperand(tokens: HclTokenStream): Evaluator {
+  const token = tokens.take()
+  if (token === '(') return parseTerminatedExpression(tokens, ')')
+  if (token === '[') return tokens.skipOptional('for') ? parseForExpression(tokens, ']') : parseList(tokens)
+  if (token === '{') return tokens.skipOptional('for') ? parseForExpression(tokens, '}') : parseMap(tokens)
+  if (token === '!') return parseNegation(tokens)
+  // A string can contain further expressions.
+  if (stringTokenPattern.test(token)) return (scope) => evaluateHcl(token.slice(1, -1), scope)
+  if (numberTokenPattern.test(token)) return () => Number(token)
+  if (keywordValues.has(token)) return () => keywordValues.get(token)
+  if (nameTokenPattern.test(token))
+    return tokens.skipOptional('(') ? parseCall(tokens, token) : parseVariable(tokens, token)
+  tokens.markSyntaxError()
+  return evaluateAsUnknown
+}
+
+/** `!a` is evaluated as `a == false`, so that it is unknown if `a` is. */
+function parseNegation(tokens: HclTokenStream): Evaluator {
+  const evaluateOperand = parseAccess(tokens)
+  return (scope) => applyHclOperator('==', evaluateOperand(scope), false)
+}
+
+function parseCall(tokens: HclTokenStream, functionName: string): Evaluator {
+  const argumentEvaluators = parseCommaSeparated(tokens, ')', parseExpression)
+  return (scope) => {
+    const hclFunction = hclFunctions.get(functionName)
+    if (!hclFunction) return undefined
+    return hclFunction(...argumentEvaluators.map((evaluate) => evaluate(scope)))
+  }
+}
+
+/** The scope knows `var.a` and `local.a` by their full names, so these are read as one. */
+function parseVariable(tokens: HclTokenStream, firstToken: string): Evaluator {
+  const isPrefix = firstToken === 'var' || firstToken === 'local'
+  const name = isPrefix && tokens.skipOptional('.') ? `${firstToken}.${tokens.take()}` : firstToken
+  return (scope) => scope.lookUp(name)
+}
+
+function parseCommaSeparated<Part>(
+  tokens: HclTokenStream,
+  closingToken: string,
+  parsePart: (tokens: HclTokenStream) => Part,
+): readonly Part[] {
+  const parts: Part[] = []
+  while (!tokens.hasSyntaxError() && !tokens.skipOptional(closingToken)) {
+    parts.push(parsePart(tokens))
+    tokens.skipOptional(',')
+  }
+  return parts
+}
+
+/**
+ * Parses an item of a list or map. An unknown item becomes the placeholder `${unknown(…)}`. That contains the
+ * source of the whole expression without its braces, to show what the item may depend on.
+ */
+function parseItem(tokens: HclTokenStream): ItemEvaluator {
+  const evaluate = parseExpression(tokens)
+  return (scope) => {
+    const value = evaluate(scope)
+    if (value !== undefined) return value
+    const sourceWithoutBraces = tokens.source.replaceAll(/[{}]/g, ' ')
+    return `\${unknown(${sourceWithoutBraces})}`
+  }
+}
+
+function parseList(tokens: HclTokenStream): Evaluator {
+  const itemEvaluators = parseCommaSeparated(tokens, ']', parseItem)
+  return (scope) => itemEvaluators.map((evaluate) => evaluate(scope))
+}
+
+function parseMap(tokens: HclTokenStream): Evaluator {
+  const entries = parseCommaSeparated(tokens, '}', parseMapEntry)
+  return (scope) =>
+    buildMap(
+      entries.map(({ evaluateKey, evaluateItem }) => ({
+        key: evaluateKey(scope),
+        item: evaluateItem(scope),
+      })),
+    )
+}
+
+/** Parses `key = item` or `key: item`. */
+function parseMapEntry(tokens: HclTokenStream): { evaluateKey: Evaluator; evaluateItem: ItemEvaluator } {
+  const evaluateKey = nameTokenPattern.test(tokens.peek()) ? parseBareKey(tokens) : parseOperand(tokens)
+  if (!tokens.skipOptional(':')) tokens.skipRequired('=')
+  const evaluateItem = parseItem(tokens)
+  return { evaluateKey, evaluateItem }
+}
+
+/** A map is unknown if one of its keys is. */
+function buildMap(entries: readonly { key: HclValue; item: Json }[]): HclValue {
+  if (!entries.every(({ key }) => isKnownKey(key))) return undefined
+  return Object.fromEntries(entries.map(({ key, item }) => [key as string, item]))
+}
+
+/**
+ * Parses what follows `for` in `[for k, v in collection : item if condition]`, or in the form for maps,
+ * `{for k, v in collection : key => item}`.
+ */
+function parseForExpression(tokens: HclTokenStream, closingToken: ']' | '}'): Evaluator {
+  const loopNames = parseLoopNames(tokens)
+  tokens.skipRequired('in')
+  const evaluateCollection = parseTerminatedExpression(tokens, ':')
+  const evaluateKey = closingToken === '}' ? parseTerminatedExpression(tokens, '=>') : null
+  const evaluateItem = parseItem(tokens)
+  const evaluateCondition = tokens.skipOptional('if') ? parseExpression(tokens) : () => true
+  tokens.skipRequired(closingToken)
+  const loop: ForLoop = { ...loopNames, evaluateCollection, evaluateCondition }
+  return (scope) => {
+    const itemScopes = listIterationScopes(loop, scope)
+    if (!itemScopes) return undefined
+    if (!evaluateKey) return itemScopes.map(evaluateItem)
+    return buildMap(
+      itemScopes.map((itemScope) => ({ key: evaluateKey(itemScope), item: evaluateItem(itemScope) })),
+    )
+  }
+}
+
+/** Parses `key, value` or only `value`. */
+function parseLoopNames(tokens: HclTokenStream): Pick<ForLoop, 'keyName' | 'valueName'> {
+  const firstName = tokens.take()
+  if (!tokens.skipOptional(',')) return { keyName: null, valueName: firstName }
+  return { keyName: firstName, valueName: tokens.take() }
+}
+
+/**
+ * Returns a scope for each item that meets the condition, or null if the collection or a condition is
+ * unknown.
+ */
+function listIterationScopes(loop: ForLoop, outerScope: HclScope): readonly HclScope[] | null {
+  const { keyName, valueName, evaluateCollection, evaluateCondition } = loop
+  const entries = listHclEntries(evaluateCollection(outerScope))
+  if (!entries) return null
+  const iterations = entries.map(([key, value]) => {
+    const valuesByName = keyName === null ? { [valueName]: value } : { [keyName]: key, [valueName]: value }
+    const scope = extendHclScope(outerScope, valuesByName)
+    return { scope, condition: evaluateCondition(scope) }
+  })
+  if (iterations.some(({ condition }) => typeof condition !== 'boolean')) return null
+  return iterations.filter(({ condition }) => condition).map(({ scope }) => scope)
 }

@@ -10,28 +10,35 @@ import { getAtPath } from '../../text/values/tree.ts'
  */
 export type HclValue = Json | undefined
 
+/** Checks whether a value is a string without a `${...}` or `%{...}` that is still to be evaluated. */
 export const isResolvedHclText = (value: HclValue): value is string =>
   typeof value === 'string' && !/[$%]\{/.test(value)
 
 /** Marks the lists that are sets. When Terraform iterates over a set, each item is also its key. */
-const sets = new WeakSet<readonly Json[]>()
+const listsThatAreSets = new WeakSet<readonly Json[]>()
 
 const isList = (value: HclValue): value is readonly Json[] => Array.isArray(value)
-const isTextList = (value: HclValue): value is readonly string[] =>
+const isListOfKnownStrings = (value: HclValue): value is readonly string[] =>
   isList(value) && value.every(isResolvedHclText)
-const isMap = (value: HclValue): value is JsonObject => isObject(value) && isTextList(Object.keys(value))
+const isMapWithKnownKeys = (value: HclValue): value is JsonObject =>
+  isObject(value) && isListOfKnownStrings(Object.keys(value))
 
 /** Returns the keys and values of a collection, in Terraform's order. */
 export function listHclEntries(value: HclValue): readonly (readonly [string | number, Json])[] | undefined {
   if (isList(value))
-    return value.map((item, index) => [sets.has(value) && isResolvedHclText(item) ? item : index, item])
-  return isMap(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : undefined
+    return value.map((item, index) => [
+      listsThatAreSets.has(value) && isResolvedHclText(item) ? item : index,
+      item,
+    ])
+  return isMapWithKnownKeys(value)
+    ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))
+    : undefined
 }
 
 export function toHclSet(items: HclValue): HclValue {
-  if (!isTextList(items)) return undefined
+  if (!isListOfKnownStrings(items)) return undefined
   const set = [...new Set(items)].toSorted()
-  sets.add(set)
+  listsThatAreSets.add(set)
   return set
 }
 
@@ -43,17 +50,21 @@ export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
     toset: toHclSet,
     tomap: (map) => map,
     tolist: (list) => (isList(list) ? [...list] : undefined),
-    // A missing attribute can have a default in its type, so the fallback is not certain.
-    try: (first) => first,
+    // `try(a, fallback)` is unknown if `a` is. We cannot use the fallback, because an attribute that seems to
+    // be missing may get a default from the type of its variable.
+    try: (firstChoice) => firstChoice,
     length: (collection) => listHclEntries(collection)?.length,
     keys: (map) => listHclEntries(map)?.map(([key]) => key),
     values: (map) => listHclEntries(map)?.map(([, value]) => value),
     concat: (...lists) => (lists.every(isList) ? lists.flat() : undefined),
     merge: (...maps) =>
-      maps.every(isMap) ? Object.fromEntries(maps.flatMap((map) => Object.entries(map))) : undefined,
-    contains: (list, item) => (isTextList(list) && isResolvedHclText(item) ? list.includes(item) : undefined),
+      maps.every(isMapWithKnownKeys)
+        ? Object.fromEntries(maps.flatMap((map) => Object.entries(map)))
+        : undefined,
+    contains: (list, item) =>
+      isListOfKnownStrings(list) && isResolvedHclText(item) ? list.includes(item) : undefined,
     lookup(map, key, fallback) {
-      if (!isMap(map) || !isResolvedHclText(key)) return undefined
+      if (!isMapWithKnownKeys(map) || !isResolvedHclText(key)) return undefined
       return Object.hasOwn(map, key) ? getAtPath(map, [key]) : fallback
     },
     lower: (text) => (isResolvedHclText(text) ? text.toLowerCase() : undefined),
@@ -61,23 +72,53 @@ export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
 )
 
 /** The operators, grouped from the lowest to the highest precedence. */
-export const hclOperators = [['||'], ['&&'], ['==', '!='], ['<', '>', '<=', '>='], ['+', '-'], ['*']]
+export const hclOperatorsByPrecedence = [
+  ['||'],
+  ['&&'],
+  ['==', '!='],
+  ['<', '>', '<=', '>='],
+  ['+', '-'],
+  ['*'],
+]
 
-export function applyHclOperator(operator: string, a: HclValue, b: HclValue): HclValue {
+export function applyHclOperator(operator: string, left: HclValue, right: HclValue): HclValue {
   if (operator === '==' || operator === '!=') {
-    const isPlain = [a, b].every(
-      (operand) =>
-        operand === null ||
-        isResolvedHclText(operand) ||
-        typeof operand === 'number' ||
-        typeof operand === 'boolean',
-    )
-    // Terraform converts variables to their declared type first.
-    const isComparable = typeof a === typeof b || a === null || b === null
-    if (!isPlain || !isComparable) return undefined
-    return operator === '==' ? a === b : a !== b
+    if (!canCompare(left, right)) return undefined
+    return operator === '==' ? left === right : left !== right
   }
-  if (typeof a === 'boolean' && typeof b === 'boolean') return { '&&': a && b, '||': a || b }[operator]
-  if (typeof a !== 'number' || typeof b !== 'number') return undefined
-  return { '<': a < b, '>': a > b, '<=': a <= b, '>=': a >= b, '+': a + b, '-': a - b, '*': a * b }[operator]
+  if (typeof left === 'boolean' && typeof right === 'boolean')
+    return applyLogicalOperator(operator, left, right)
+  if (typeof left === 'number' && typeof right === 'number')
+    return applyNumericOperator(operator, left, right)
+  return undefined
+}
+
+/**
+ * Terraform converts variables to their declared type first, so we cannot tell whether values of different
+ * types, such as `"1"` and `1`, end up equal.
+ */
+function canCompare(left: HclValue, right: HclValue): boolean {
+  if (!isKnownScalar(left) || !isKnownScalar(right)) return false
+  return typeof left === typeof right || left === null || right === null
+}
+
+function isKnownScalar(value: HclValue): boolean {
+  return value === null || isResolvedHclText(value) || typeof value === 'number' || typeof value === 'boolean'
+}
+
+function applyLogicalOperator(operator: string, left: boolean, right: boolean): HclValue {
+  if (operator === '&&') return left && right
+  if (operator === '||') return left || right
+  return undefined
+}
+
+function applyNumericOperator(operator: string, left: number, right: number): HclValue {
+  if (operator === '<') return left < right
+  if (operator === '>') return left > right
+  if (operator === '<=') return left <= right
+  if (operator === '>=') return left >= right
+  if (operator === '+') return left + right
+  if (operator === '-') return left - right
+  if (operator === '*') return left * right
+  return undefined
 }

@@ -3,53 +3,59 @@ import { compareMinors } from '../../text/formats/minor.ts'
 import { parseVersion, compareVersions } from '../../text/go/semver.ts'
 import { type ImportedRelease, createCautionNote } from './result.ts'
 
-// A values file that is downloaded from the wizard starts with a comment that names its chart version. The
-// comment is not updated by `helm upgrade`, so any other source of a version wins, and output that relies on
-// it says so. A release's `fits` lists the minor versions that have all its settings, and `target` is the one
-// in use.
+// A values file that is downloaded from the wizard starts with a comment that names its chart version.
+// `helm upgrade` does not update that header, so any other source of a version wins, and output that relies
+// on the header says so.
 
-/** Returns the chart version if the header comment is its only source. */
-export const getHeaderVersion = ({ declaredChart, exactChartVersion }: ImportedRelease): string | undefined =>
-  declaredChart?.isFromHeader && exactChartVersion !== null ? exactChartVersion : undefined
+/** Matches the versions that we can compare: `0.36`, `v0.36.1` or `0.36.1-rc.2`. */
+const comparableVersionPattern = /^v?\d{1,4}\.\d{1,4}(?:\.\d{1,4}(?:-rc\.[1-9]\d?)?)?$/
 
-export const describeHeaderVersion = (version: string): string =>
-  t`Chart ${version} is taken from the header comment, which may be outdated.`
-
-export const dropHeaderVersion = <Release extends ImportedRelease>(release: Release): Release =>
-  release.declaredChart?.isFromHeader
-    ? {
-        ...release,
-        exactChartVersion: null,
-        declaredChart: null,
-        targetMinor: release.compatibleMinors[0] ?? release.targetMinor,
-      }
-    : release
-
-/** Marks the version as coming from the header comment, or drops it if the values need a later chart. */
+/**
+ * Takes a release whose chart version was read from the header, and records that source. If the values need a
+ * later chart, the version is dropped with a note instead.
+ */
 export function acceptHeaderVersion(release: ImportedRelease): ImportedRelease {
-  const { declaredChart, exactChartVersion, compatibleMinors, notes } = release
+  const { declaredChart, exactChartVersion, compatibleMinors } = release
   if (!declaredChart || exactChartVersion === null) return release
-  const markedRelease: ImportedRelease = {
-    ...release,
-    declaredChart: {
-      minor: declaredChart.minor,
-      versionSource: t`the header comment of the file`,
-      isFromHeader: true,
-    },
+  const headerMinor = declaredChart.minor
+  const isHeaderOutdated =
+    compatibleMinors.length > 0 && compatibleMinors.every((minor) => compareMinors(minor, headerMinor) > 0)
+  if (isHeaderOutdated) {
+    const message = t`Chart ${exactChartVersion} from the header comment is ignored, because some settings need a later one.`
+    return { ...removeChartVersion(release), notes: [...release.notes, createCautionNote(message)] }
   }
-  const isOutdated =
-    compatibleMinors.length > 0 &&
-    compatibleMinors.every((minor) => compareMinors(minor, declaredChart.minor) > 0)
-  if (!isOutdated) return markedRelease
-  const note = t`Chart ${exactChartVersion} from the header comment is ignored, because some settings need a later one.`
-  return { ...dropHeaderVersion(markedRelease), notes: [...notes, createCautionNote(note)] }
+  const versionSource = t`the header comment of the file`
+  return { ...release, declaredChart: { minor: headerMinor, versionSource, isFromHeader: true } }
 }
 
-/** Checks whether a header comment would downgrade the running version, or cannot be compared with it. */
-export function isHeaderBehind(release: ImportedRelease, running: string): boolean {
-  const version = getHeaderVersion(release)
-  if (version === undefined || !isVersion(version) || !isVersion(running)) return version !== undefined
-  return compareVersions(parseVersion(version), parseVersion(running)) < 0
+/** Removes the chart version if it comes from the header. */
+export function dropHeaderVersion<Release extends ImportedRelease>(release: Release): Release {
+  return release.declaredChart?.isFromHeader ? removeChartVersion(release) : release
 }
 
-const isVersion = (text: string): boolean => /^v?\d{1,4}\.\d{1,4}(?:\.\d{1,4}(?:-rc\.[1-9]\d?)?)?$/.test(text)
+/** Without a declared version, the values are read for the newest chart that has all of their settings. */
+function removeChartVersion<Release extends ImportedRelease>(release: Release): Release {
+  const [newestCompatibleMinor] = release.compatibleMinors
+  const targetMinor = newestCompatibleMinor ?? release.targetMinor
+  return { ...release, exactChartVersion: null, declaredChart: null, targetMinor }
+}
+
+/** Returns undefined if the release has no chart version, or has it from another source. */
+export function getHeaderVersion(release: ImportedRelease): string | undefined {
+  if (!release.declaredChart?.isFromHeader) return undefined
+  return release.exactChartVersion ?? undefined
+}
+
+export function describeHeaderVersion(version: string): string {
+  return t`Chart ${version} is taken from the header comment, which may be outdated.`
+}
+
+/** Checks whether the version in the header is older than the running one, or cannot be compared with it. */
+export function isHeaderBehind(release: ImportedRelease, runningVersion: string): boolean {
+  const headerVersion = getHeaderVersion(release)
+  if (headerVersion === undefined) return false
+  const canCompare =
+    comparableVersionPattern.test(headerVersion) && comparableVersionPattern.test(runningVersion)
+  if (!canCompare) return true
+  return compareVersions(parseVersion(headerVersion), parseVersion(runningVersion)) < 0
+}

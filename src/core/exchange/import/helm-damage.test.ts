@@ -9,7 +9,7 @@ test.each([
   ['a: 1\n\t\nb:\n  -\tc\n', [2], 'a: 1\n \nb:\n  - c\n'],
   ['a: [\n\t\n', [], 'a: [\n\t\n'],
 ])('%j', (text, lines, better) => {
-  const { text: repaired, damage } = repairForHelm(text)
-  expect(damage.map(({ line }) => line)).toEqual(lines)
+  const { text: repaired, problems } = repairForHelm(text)
+  expect(problems.map(({ line }) => line)).toEqual(lines)
   expect(repaired).toBe(better)
 })

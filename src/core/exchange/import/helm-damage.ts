@@ -4,9 +4,9 @@ import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import { parseYamlEvents } from '../../text/values/yaml.ts'
 
 // Helm's YAML parser rejects some things that ours accepts, such as tabs in certain places. This file finds
-// them ("damage"), explains each, and repairs the text where possible.
+// these obstacles, describes each as a problem for the user, and repairs the text where possible.
 
-const messages: Readonly<Record<Obstacle['kind'], () => string>> = {
+const messagesByObstacleKind: Readonly<Record<Obstacle['kind'], () => string>> = {
   tab: () => t`Helm does not accept a tab here. Use spaces.`,
   escape: () => t`Helm does not know the escape sequence "\\/". Write "/".`,
   surrogate: () =>
@@ -19,73 +19,91 @@ const messages: Readonly<Record<Obstacle['kind'], () => string>> = {
 interface RepairedText {
   /** The repaired text, in which each line keeps its number. */
   readonly text: string
-  readonly damage: readonly PasteProblem[]
+  /** What was wrong with the original text, whether it could be repaired or not. */
+  readonly problems: readonly PasteProblem[]
 }
 
-/** Repairs valid YAML so that Helm can read it too. Other text is returned unchanged. */
-export function repairForHelm(input: string): RepairedText {
-  const { text, damage } = repairDocumentMarkers(input)
-  const obstacles = findObstacles(text)
-  let repaired = ''
-  let copiedLength = 0
-  for (const { start, end, replacement } of obstacles) {
-    if (replacement === null || start < copiedLength) continue
-    repaired += text.slice(copiedLength, start) + replacement
-    copiedLength = end
-  }
-  const getLineNumber = (offset: number): number => text.slice(0, offset).split(/\r\n?|\n/).length
-  // One message for each kind: a file with one tab often has hundreds.
-  // In reverse order, the first obstacle of a kind is stored last and so stays in the map.
-  const firstObstacleByKind = new Map(obstacles.toReversed().map((obstacle) => [obstacle.kind, obstacle]))
-  const obstacleDamage = [...firstObstacleByKind.values()].map(({ kind, start }) => ({
-    message: messages[kind](),
-    line: getLineNumber(start),
-  }))
-  return {
-    text: repaired + text.slice(copiedLength),
-    damage: [...damage, ...obstacleDamage].toSorted((a, b) => a.line - b.line),
-  }
+/** Matches the marker in `--- a: 1`, but not in `--- # comment`. */
+const startMarkerBeforeContentPattern = /^---[ \t]+(?=[^\s#])/
+const endMarkerLinePattern = /^\.\.\.\s*$/
+/** Matches a line that starts with `---` or `...`. */
+const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/
+const blankOrCommentLinePattern = /^\s*(?:#|$)/
+
+/** Repairs valid YAML so that Helm can read it too, as far as that is possible without moving lines. */
+export function repairForHelm(originalText: string): RepairedText {
+  const { text, problems: markerProblems } = checkAndRepairMarkers(originalText)
+  const obstacles = findObstaclesInValidYaml(text)
+  const problems = [...markerProblems, ...describeFirstOfEachKind(obstacles, text)]
+  return { text: replaceObstacles(text, obstacles), problems: problems.toSorted((a, b) => a.line - b.line) }
 }
 
 /**
- * Repairs a text that will be saved. Line numbers may change, so content after `---` moves to the next line.
+ * Like `repairYamlForHelm`, but it also moves content after `---` to the next line, because a saved file need
+ * not keep its line numbers.
  */
-export const repairFileForHelm = (text: string): string =>
-  repairForHelm(text).text.replaceAll(/^---[ \t]+(?=[^\s#])/gm, '---\n')
+export function repairFileForHelm(text: string): string {
+  const patternForAllLines = new RegExp(startMarkerBeforeContentPattern, 'gm')
+  return repairForHelm(text).text.replaceAll(patternForAllLines, '---\n')
+}
 
-function findObstacles(text: string): readonly Obstacle[] {
+/** Returns no obstacles for invalid YAML. The import reports that error later, when it parses the text. */
+function findObstaclesInValidYaml(text: string): readonly Obstacle[] {
   try {
     return findYamlObstacles(text, parseYamlEvents)
   } catch {
-    // Whoever reads the text reports the error.
     return []
   }
 }
 
-/**
- * Checks the markers `---` and `...`, which Helm handles in its own way. Source: `YAMLReader` of
- * k8s.io/apimachinery.
- */
-function repairDocumentMarkers(text: string): RepairedText {
-  const damage: PasteProblem[] = []
-  const lines = text.split('\n')
-  const report = (index: number, message: string): void => {
-    damage.push({ line: index + 1, message })
+function replaceObstacles(text: string, obstacles: readonly Obstacle[]): string {
+  let output = ''
+  let unreadOffset = 0
+  for (const { start, end, replacement } of obstacles) {
+    const overlapsLastReplacement = start < unreadOffset
+    if (replacement === null || overlapsLastReplacement) continue
+    output += text.slice(unreadOffset, start) + replacement
+    unreadOffset = end
   }
-  const repairedLines = lines.map((line, index) => {
-    if (/^---[ \t]+[^\s#]/.test(line))
-      report(index, t`Helm accepts only a comment after "---". Move the rest to the next line.`)
-    if (!/^\.\.\.\s*$/.test(line) || !hasUnmarkedDocumentBelow(lines, index)) return line
-    report(index, t`Helm ignores everything after "...". Use "---" to start another document.`)
-    return line.replace('...', '---')
-  })
-  return { text: repairedLines.join('\n'), damage }
+  return output + text.slice(unreadOffset)
 }
 
-/** Checks whether a document without a marker follows. */
-function hasUnmarkedDocumentBelow(lines: readonly string[], index: number): boolean {
-  // Skip blank lines and comments.
-  let next = index + 1
-  while (next < lines.length && /^\s*(?:#|$)/.test(lines[next] ?? '')) next++
-  return next < lines.length && !/^(?:---|\.\.\.)(?:\s|$)/.test(lines[next] ?? '')
+/** Returns only one problem for each kind of obstacle, because a file with one tab often has hundreds. */
+function describeFirstOfEachKind(obstacles: readonly Obstacle[], text: string): readonly PasteProblem[] {
+  const firstOffsetsByKind = new Map<Obstacle['kind'], number>()
+  // We go backwards, so that an earlier obstacle overwrites a later one.
+  for (const { kind, start } of obstacles.toReversed()) firstOffsetsByKind.set(kind, start)
+  return [...firstOffsetsByKind].map(([kind, offset]) => {
+    const linesUpToObstacle = text.slice(0, offset).split(/\r\n?|\n/)
+    return { message: messagesByObstacleKind[kind](), line: linesUpToObstacle.length }
+  })
+}
+
+/**
+ * Reports content after `---`, and replaces a `...` between two documents with `---`. Helm handles these
+ * markers in its own way. Source: `YAMLReader` of k8s.io/apimachinery.
+ */
+function checkAndRepairMarkers(text: string): RepairedText {
+  const problems: PasteProblem[] = []
+  const lines = text.split('\n')
+  for (const [index, line] of lines.entries()) {
+    if (startMarkerBeforeContentPattern.test(line)) {
+      const message = t`Helm accepts only a comment after "---". Move the rest to the next line.`
+      problems.push({ line: index + 1, message })
+    } else if (endMarkerLinePattern.test(line) && hasUnmarkedDocumentBelow(lines, index)) {
+      const message = t`Helm ignores everything after "...". Use "---" to start another document.`
+      problems.push({ line: index + 1, message })
+      lines[index] = line.replace('...', '---')
+    }
+  }
+  return { text: lines.join('\n'), problems }
+}
+
+/** Checks whether there is content below a line that does not start with a document marker. */
+function hasUnmarkedDocumentBelow(lines: readonly string[], lineIndex: number): boolean {
+  for (let index = lineIndex + 1; index < lines.length; index++) {
+    const line = lines[index] ?? ''
+    if (!blankOrCommentLinePattern.test(line)) return !documentMarkerPattern.test(line)
+  }
+  return false
 }

@@ -17,12 +17,14 @@ export interface HelmFacts {
   readonly status?: string
 }
 
-type Field = keyof HelmFacts
+type FactName = keyof HelmFacts
+type UncheckedFacts = Partial<Record<FactName, string | null | undefined>>
 
 /**
- * The facts are inserted into commands that we print, so variables and placeholders must not pass as names.
+ * The form that each fact must have. The facts are inserted into commands that we print, so variables and
+ * placeholders must not pass as names.
  */
-const validPatterns: Readonly<Record<Field, RegExp>> = {
+const validPatternsByFact: Readonly<Record<FactName, RegExp>> = {
   name: /^[a-z\d][a-z\d.-]{0,62}$/,
   namespace: /^[a-z\d][a-z\d-]{0,62}$/,
   chart: /^[\w.-]{1,100}$/,
@@ -30,107 +32,132 @@ const validPatterns: Readonly<Record<Field, RegExp>> = {
   revision: /^\d{1,9}$/,
   status: /^[a-z-]{1,20}$/,
 }
+const factNames = Object.keys(validPatternsByFact) as readonly FactName[]
 
-/** Reads each field and keeps those that have a valid value. */
-export function collectValidHelmFacts(readField: (field: Field) => string | null | undefined): HelmFacts {
-  const fields = Object.keys(validPatterns) as readonly Field[]
-  return Object.fromEntries(
-    fields.flatMap((field) => {
-      const value = readField(field) ?? ''
-      return validPatterns[field].test(value) ? [[field, value]] : []
-    }),
-  )
+/** Matches a chart as `helm list` prints it, such as `vcluster-0.35.1`. */
+const versionedChartPattern = /^(?<chart>[a-z].*?)-v?(?<version>\d+\.\d+\.\d+[\w.+-]*)$/i
+/** Limits the work of that pattern on very long words. */
+const maxVersionedChartLength = 200
+/** Matches a label such as `chart: vcluster-0.30.1`. */
+const chartLabelPattern = /\bchart: *"?vcluster-(?<version>\d+\.\d+\.\d+[^"\s]*)/
+
+/** In a row of `helm list`, at least the name and the namespace precede the chart. */
+const minCellsBeforeChart = 2
+/** With name, namespace, revision and status before the chart, the row is long enough to have a status. */
+const minCellsBeforeChartWithStatus = 4
+
+/** Drops the facts that are missing or do not have a valid form. */
+export function keepValidHelmFacts(uncheckedFacts: UncheckedFacts): HelmFacts {
+  const validFacts: Partial<Record<FactName, string>> = {}
+  for (const factName of factNames) {
+    const value = uncheckedFacts[factName] ?? ''
+    if (validPatternsByFact[factName].test(value)) validFacts[factName] = value
+  }
+  return validFacts
 }
 
-/** Splits a chart as `helm list` prints it, such as `vcluster-0.35.1`, into name and version. */
-function parseChartCell(cell: string): Pick<HelmFacts, 'chart' | 'version'> | null {
-  const [, chart, version] = /^([a-z].*?)-v?(\d+\.\d+\.\d+[\w.+-]*)$/i.exec(cell.slice(0, 200)) ?? []
-  return chart === undefined || version === undefined ? null : { chart, version }
+/** Parses lines such as `NAME: a` and `STATUS: deployed`. */
+export function parseHelmFactLines(lines: readonly string[]): HelmFacts {
+  const facts: UncheckedFacts = {}
+  for (const factName of factNames) {
+    const label = `${factName.toUpperCase()}:`
+    const labelledLine = lines.find((line) => line.startsWith(label))
+    facts[factName] = labelledLine?.slice(label.length).trim()
+  }
+  return keepValidHelmFacts(facts)
 }
-
-/** Parses lines such as `NAME: a`. */
-export const parseHelmFactLines = (lines: readonly string[]): HelmFacts =>
-  collectValidHelmFacts((field) => {
-    const label = `${field.toUpperCase()}:`
-    return lines
-      .find((line) => line.startsWith(label))
-      ?.slice(label.length)
-      .trim()
-  })
 
 /**
- * Parses a row of `helm list`, or returns null for any other line. The date contains spaces, so later columns
- * are located relative to the chart.
+ * Parses a row of `helm list`, or returns null for any other line. A full row looks like `team-a teams 3
+ * 2026-01-02 10:00:00 +0000 UTC deployed vcluster-0.35.1`. The date contains spaces and columns may be
+ * missing, so the chart is found by its form, and the status is the cell before it.
  */
 export function parseHelmListRow(line: string): HelmFacts | null {
   const cells = line.trim().split(/\s+/)
-  // The columns are name, namespace, revision, date, status and chart.
-  const chartIndex = cells.findIndex((cell, index) => index > 1 && parseChartCell(cell) !== null)
+  const chartIndex = cells.findIndex(
+    (cell, index) => index >= minCellsBeforeChart && splitVersionedChart(cell) !== null,
+  )
   if (chartIndex < 0) return null
   const [name, namespace, revision] = cells
-  const row = {
-    name,
-    namespace,
-    revision,
-    status: cells[chartIndex - 1],
-    ...parseChartCell(cells[chartIndex] ?? ''),
-  }
-  // If the chart is among the first four cells, there is no status column.
-  const hasStatusColumn = chartIndex >= 4
-  return collectValidHelmFacts((field) => (field === 'status' && !hasStatusColumn ? null : row[field]))
+  const status = chartIndex >= minCellsBeforeChartWithStatus ? cells[chartIndex - 1] : null
+  const chartAndVersion = splitVersionedChart(cells[chartIndex] ?? '')
+  return keepValidHelmFacts({ name, namespace, revision, status, ...chartAndVersion })
+}
+
+function splitVersionedChart(text: string): Pick<HelmFacts, 'chart' | 'version'> | null {
+  const { chart, version } = versionedChartPattern.exec(text.slice(0, maxVersionedChartLength))?.groups ?? {}
+  return chart === undefined || version === undefined ? null : { chart, version }
 }
 
 /**
- * Parses the JSON or YAML of `helm get metadata`, `helm status` or an item of `helm list`. Returns null for
- * anything else.
+ * Reads the parsed JSON or YAML of `helm status`, of `helm get metadata`, or of an item of `helm list`.
+ * Returns null for anything else.
  */
-export function parseHelmRecord(record: Json): HelmFacts | null {
-  const readText = (...path: readonly string[]): string | null => {
-    const value = getAtPath(record, path)
-    return typeof value === 'number' ? String(value) : readNonEmptyText(record, path)
-  }
-  if (readText('name') === null) return null
-  // Only `helm status` has `info`. There, `version` is the revision.
-  if (readText('info', 'status') !== null) {
-    const { name: chart, version } = describeHelmRecord(record).chart
-    const statusFields: Partial<Record<Field, string | null>> = {
-      chart,
-      version,
-      revision: readText('version'),
-      status: readText('info', 'status'),
-    }
-    return collectValidHelmFacts((field) => (field in statusFields ? statusFields[field] : readText(field)))
-  }
-  if (['chart', 'status', 'revision'].some((field) => readText(field) === null)) return null
-  return { ...collectValidHelmFacts((field) => readText(field)), ...parseChartCell(readText('chart') ?? '') }
+export function parseHelmRecord(output: Json): HelmFacts | null {
+  if (readTextOrNumber(output, ['name']) === null) return null
+  const isStatusOutput = readTextOrNumber(output, ['info', 'status']) !== null
+  return isStatusOutput ? parseStatusOutput(output) : parseMetadataOrListItem(output)
+}
+
+/** `helm status` prints the release as Helm stores it. There, the field `version` is the revision. */
+function parseStatusOutput(storedRelease: Json): HelmFacts {
+  const { chart } = describeHelmRecord(storedRelease)
+  return keepValidHelmFacts({
+    name: readTextOrNumber(storedRelease, ['name']),
+    namespace: readTextOrNumber(storedRelease, ['namespace']),
+    chart: chart.name,
+    version: chart.version,
+    revision: readTextOrNumber(storedRelease, ['version']),
+    status: readTextOrNumber(storedRelease, ['info', 'status']),
+  })
 }
 
 /**
- * Reads the chart and the release name from the record that Helm stores for a release and prints for
+ * In both outputs, the fields have the names of our facts. But `helm list` has the version in the field
+ * `chart`.
+ */
+function parseMetadataOrListItem(output: Json): HelmFacts | null {
+  const facts: UncheckedFacts = {}
+  for (const factName of factNames) facts[factName] = readTextOrNumber(output, [factName])
+  if (!facts.chart || !facts.status || !facts.revision) return null
+  return { ...keepValidHelmFacts(facts), ...splitVersionedChart(facts.chart) }
+}
+
+function readTextOrNumber(output: Json, path: readonly string[]): string | null {
+  const value = getAtPath(output, path)
+  return typeof value === 'number' ? String(value) : readNonEmptyText(output, path)
+}
+
+/**
+ * Reads the chart, name and namespace of a release in the form in which Helm stores it, and prints it for
  * `helm status`.
  */
-export const describeHelmRecord = (record: Json): Pick<FoundRelease, 'chart' | 'release'> => ({
-  chart: {
-    name: readNonEmptyText(record, ['chart', 'metadata', 'name']),
-    version:
-      readNonEmptyText(record, ['chart', 'metadata', 'version']) ??
-      findChartVersionInLabels(readNonEmptyText(record, ['manifest']) ?? ''),
-    versionSource: t`the chart of the release`,
-  },
-  release: toNameAndNamespace(readNonEmptyText(record, ['name']), readNonEmptyText(record, ['namespace'])),
-})
+export function describeHelmRecord(storedRelease: Json): Pick<FoundRelease, 'chart' | 'release'> {
+  const readText = (...path: readonly string[]): string | null => readNonEmptyText(storedRelease, path)
+  return {
+    chart: {
+      name: readText('chart', 'metadata', 'name'),
+      version:
+        readText('chart', 'metadata', 'version') ?? findChartVersionInLabels(readText('manifest') ?? ''),
+      versionSource: t`the chart of the release`,
+    },
+    release: toNameAndNamespace(readText('name'), readText('namespace')),
+  }
+}
 
-/** Reads the version from a label such as `chart: vcluster-0.30.1`. */
-export const findChartVersionInLabels = (manifest: string): string | null =>
-  /\bchart: *"?vcluster-(\d+\.\d+\.\d+[^"\s]*)/.exec(manifest)?.[1] ?? null
+export function findChartVersionInLabels(manifest: string): string | null {
+  return chartLabelPattern.exec(manifest)?.groups?.['version'] ?? null
+}
 
 /** Formats name and namespace for a command, with placeholders for unknown ones. */
 const formatReleaseArguments = ({ name = 'NAME', namespace = 'NAMESPACE' }: HelmFacts): string =>
   `${name} --namespace ${namespace}`
 
 /** Says that an output has no values, and how to get them. */
-export const explainMissingHelmValues = (facts: HelmFacts): string =>
-  t`The values are missing from this output of Helm. Add the output of "${`helm get values ${formatReleaseArguments(facts)}`}".`
+export function explainMissingHelmValues(facts: HelmFacts): string {
+  const valuesCommand = `helm get values ${formatReleaseArguments(facts)}`
+  return t`The values are missing from this output of Helm. Add the output of "${valuesCommand}".`
+}
 
 /** Returns a note if the revision is not deployed. Helm prints the latest revision, even if it never ran. */
 export function noteHelmStatus(facts: HelmFacts): readonly ImportNote[] {

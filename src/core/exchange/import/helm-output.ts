@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { isObject } from '../../text/json.ts'
+import { isObject, type JsonObject } from '../../text/json.ts'
 import { cleanPastedOutput } from '../../text/paste/clean-output.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
@@ -8,7 +8,14 @@ import { trimToOwnText } from './embedded-text.ts'
 import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
 import { noteHelmStatus, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
 import { type HelmOutputs, type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
-import { chooseRelease, isVclusterChart } from './releases.ts'
+import {
+  canBeVclusterRelease,
+  type MatchedValues,
+  matchValuesWithFacts,
+  mergeFactsByRelease,
+} from './helm-output-matching.ts'
+import type { TranscriptSection } from './helm-transcript.ts'
+import { chooseRelease } from './releases.ts'
 import {
   createImportFailure,
   type ImportFailure,
@@ -18,197 +25,195 @@ import {
 } from './result.ts'
 import { createValuesRelease } from './values-file.ts'
 
-// Imports a release from terminal output of Helm that a user pasted. It matches each set of printed values
+// Imports a release from terminal output of Helm that a user pasted. It combines each set of printed values
 // with the facts about its release (name, chart version and so on), which may come from another command in
 // the same text.
 
-/** Every output and command of Helm contains one of these, so other texts are rejected quickly. */
-const helmOutputHint = /helm|NAME|VALUES:|deployedAt|app_version|first_deployed|\d \+\d{4} /
+interface PastedSession {
+  /** The text as it was pasted. The commands and tables are read from it. */
+  readonly pastedText: string
+  /**
+   * The same lines after the repair of pasted YAML, which may blank the commands. The values are read from
+   * it.
+   */
+  readonly repairedYaml: string
+}
 
-/** Limits the work, because each output is compared with every release. Nobody pastes this many. */
-const maxOutputs = 200
+/**
+ * Every output and command of Helm contains one of these, so other texts are rejected quickly. The last one
+ * matches the time zone in a row of `helm list`: `10:00:00 +0000 UTC`.
+ */
+const helmOutputHintPattern = /helm|NAME|VALUES:|deployedAt|app_version|first_deployed|\d \+\d{4} /
+/** Matches a command that installs a chart, or the start of a Kubernetes object. */
+const installCommandOrObjectPattern =
+  /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
+/** Matches the line in which `--debug` logs the chart archive: `CHART PATH: /tmp/vcluster-0.36.1.tgz`. */
+const loggedChartPathPattern = /CHART PATH: \S{0,300}\/vcluster-(?<version>\d[\w.+-]*)\.tgz/
+const byteOrderMarkPattern = /^\ufeff/
+const maxExaminedLineLength = 500
+const maxNamesInMessage = 5
 
 /**
  * Reads the release from the output of `helm get values`, `get metadata`, `get all`, `list` and `status`,
  * alone or one after the other, with or without their commands. Returns null for any other text.
- * @param copied the text as it was pasted
- * @param cleaned the same lines without copy-and-paste damage
  */
 export function readHelmOutput(
-  { copied, cleaned }: { readonly copied: string; readonly cleaned: string },
-  tree: KnownSettingsTree,
+  { pastedText, repairedYaml }: PastedSession,
+  knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): FoundRelease | ImportFailure | null {
-  if (!helmOutputHint.test(copied)) return null
-  const lines = cleanPastedOutput(copied)
-  const printed = collectHelmOutputs(lines, cleaned.replace(/^\ufeff/, '').split(/\r\n?|\n/), tree)
-  if (!isHelmOutput(printed, lines)) return null
-  // `listed` has the facts from `helm list`, and `described` those from commands about one release.
-  const releases = mergeFactsByRelease([...printed.listed, ...printed.described])
-  const values = dropRedundantComputedValues(printed.values.slice(0, maxOutputs))
-  if (values.length === 0) return explainOutputWithoutValues(releases)
-  // `--debug` logs the path of the chart archive.
-  const loggedVersion = /CHART PATH: \S{0,300}\/vcluster-(\d[\w.+-]*)\.tgz/.exec(copied)?.[1]
-  const results = values.flatMap((printedValues, index): readonly (FoundRelease | ImportFailure)[] => {
-    const candidates = findMatchingReleases(printedValues, { index, count: values.length, printed, releases })
-    const release = parsePrintedValues(printedValues)
-    if (!release.ok) return [release]
-    const { facts } = printedValues
-    if (candidates.length > 0)
-      return candidates.map((candidate) =>
-        addReleaseFacts(release, { ...facts, ...candidate }, loggedVersion),
-      )
-    return [{ ...addReleaseFacts(release, facts, loggedVersion), ...noteUnusedFacts(facts, releases) }]
-  })
-  const failure = results.find((result) => !result.ok)
-  if (failure) return failure
-  const readableReleases = results.filter((result) => result.ok)
-  const [onlyRelease] = readableReleases.length === 1 ? readableReleases : []
-  // Without a chart name, there is nothing to choose by.
-  if (onlyRelease?.chart.name === null) return onlyRelease
-  return chooseRelease(readableReleases, tree, options)
+  if (!helmOutputHintPattern.test(pastedText)) return null
+  const terminalLines = cleanPastedOutput(pastedText)
+  const yamlLines = repairedYaml.replace(byteOrderMarkPattern, '').split(/\r\n?|\n/)
+  const outputs = collectHelmOutputs({ terminalLines, yamlLines }, knownSettings)
+  if (!isHelmOutput(outputs, terminalLines)) return null
+
+  const releaseFacts = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
+  const matches = matchValuesWithFacts(outputs, releaseFacts)
+  if (matches.length === 0) return explainOutputWithoutValues(releaseFacts)
+
+  const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
+  const results = matches.flatMap((match) => buildCandidateReleases(match, releaseFacts, loggedVersion))
+  return chooseResult(results, knownSettings, options)
 }
 
 /**
  * Checks whether the text is Helm's output, and not a script, file or list that another reader understands
  * better.
  */
-function isHelmOutput(
-  { values, described, listed, sections }: HelmOutputs,
+function isHelmOutput(outputs: HelmOutputs, lines: readonly string[]): boolean {
+  const hasValuesHeading = outputs.sections.some(
+    ({ kind }) => kind === 'userValues' || kind === 'computedValues',
+  )
+  if (hasValuesHeading) return true
+  if (hasManifestOrInstallCommand(outputs.sections, lines) || isOnlyStructuredList(outputs)) return false
+  const hasStatusOrChart = outputs.singleReleaseFacts.some(
+    ({ status, chart }) => status !== undefined || chart !== undefined,
+  )
+  if (outputs.helmListFacts.length > 0 || hasStatusOrChart) return true
+  return hasValuesBelowCommand(outputs, lines)
+}
+
+function hasManifestOrInstallCommand(
+  sections: readonly TranscriptSection[],
   lines: readonly string[],
 ): boolean {
-  const hasSection = (...kinds: readonly string[]): boolean =>
-    sections.some(({ kind }) => kinds.includes(kind))
-  // These sections are the headings USER-SUPPLIED VALUES and COMPUTED VALUES.
-  if (hasSection('supplied', 'computed')) return true
-  const installPattern = /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
-  if (hasSection('manifest') || lines.some((line) => installPattern.test(line.slice(0, 500)))) return false
-  // A list of releases in JSON or YAML, without values, is left to another reader.
-  if (values.length === 0 && listed.length > 0 && sections.every(({ kind }) => /record|other/.test(kind)))
-    return false
-  if (listed.length > 0 || described.some((facts) => (facts.status ?? facts.chart) !== undefined)) return true
+  if (sections.some(({ kind }) => kind === 'manifest')) return true
+  return lines.some((line) => installCommandOrObjectPattern.test(line.slice(0, maxExaminedLineLength)))
+}
+
+/** Checks whether the text is only a list of releases in JSON or YAML, without values. */
+function isOnlyStructuredList({ printedValues, helmListFacts, sections }: HelmOutputs): boolean {
+  if (printedValues.length > 0 || helmListFacts.length === 0) return false
+  return sections.every(({ kind }) => kind === 'structuredOutput' || kind === 'otherText')
+}
+
+function hasValuesBelowCommand({ printedValues, sections }: HelmOutputs, lines: readonly string[]): boolean {
   // `# helm get values` in a values file is a comment.
-  const hasCommand = sections.some(({ kind, start }) => kind === 'command' && !lines[start]?.startsWith('#'))
-  return hasCommand && values.some(({ facts, hasDefaults }) => facts.name !== undefined || hasDefaults)
-}
-
-/** Merges the facts into one entry for each release. Of several revisions, the latest wins. */
-function mergeFactsByRelease(allFacts: readonly HelmFacts[]): readonly HelmFacts[] {
-  const releases = new Map<string, HelmFacts>()
-  for (const facts of allFacts) {
-    const id = `${facts.namespace ?? ''}/${facts.name ?? ''}`
-    const earlierFacts = releases.get(id) ?? {}
-    const revisionDifference = Number(facts.revision) - Number(earlierFacts.revision)
-    // The difference is NaN if a revision is unknown. Then the facts are merged.
-    if (revisionDifference < 0) continue
-    releases.set(id, revisionDifference > 0 ? facts : { ...earlierFacts, ...facts })
-  }
-  return [...releases.values()]
-}
-
-const mayBeSameRelease = (facts: HelmFacts, otherFacts: HelmFacts): boolean =>
-  (['name', 'namespace', 'revision'] as const).every(
-    (field) =>
-      facts[field] === undefined || otherFacts[field] === undefined || facts[field] === otherFacts[field],
+  const hasCommand = sections.some(
+    ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
+  const hasRequestedValues = printedValues.some(
+    ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
+  )
+  return hasCommand && hasRequestedValues
+}
 
-const mayBeVcluster = ({ chart }: HelmFacts): boolean => chart === undefined || isVclusterChart(chart)
+function explainOutputWithoutValues(releaseFacts: readonly HelmFacts[]): ImportFailure {
+  const [vclusterFacts, ...otherVclusterFacts] = releaseFacts.filter(canBeVclusterRelease)
+  if (vclusterFacts) {
+    // With several virtual clusters, the suggested command names none of them.
+    const factsForCommand = otherVclusterFacts.length === 0 ? vclusterFacts : {}
+    return createImportFailure('unrecognised', explainMissingHelmValues(factsForCommand))
+  }
+  const chartNames = new Set(releaseFacts.map(({ chart }) => chart))
+  const shownCharts = [...chartNames].slice(0, maxNamesInMessage).join(', ')
+  const message = t`This output of Helm has no release of the vCluster chart, only of ${shownCharts}.`
+  return createImportFailure('unrecognised', message)
+}
 
 /**
- * Drops the computed values (those with defaults) of a release whose user-supplied values are also in the
- * text.
+ * Returns a release for each candidate, or one without the facts of other commands if there is no candidate.
  */
-function dropRedundantComputedValues(outputs: readonly PrintedValues[]): readonly PrintedValues[] {
-  const suppliedOutputs = outputs.filter(({ hasDefaults }) => !hasDefaults)
-  return outputs.filter(
-    ({ hasDefaults, facts }) =>
-      !hasDefaults || !suppliedOutputs.some((supplied) => mayBeSameRelease(supplied.facts, facts)),
-  )
+function buildCandidateReleases(
+  { printedValues, candidateFacts }: MatchedValues,
+  releaseFacts: readonly HelmFacts[],
+  loggedVersion: string | null,
+): readonly (FoundRelease | ImportFailure)[] {
+  const result = parsePrintedValues(printedValues)
+  if (!result.ok) return [result]
+  const valuesFacts = printedValues.facts
+  if (candidateFacts.length > 0) {
+    return candidateFacts.map((facts) => addFacts(result, { ...valuesFacts, ...facts }, loggedVersion))
+  }
+  const release = addFacts(result, valuesFacts, loggedVersion)
+  const needsExplanation = releaseFacts.length > 0 && valuesFacts.version === undefined
+  return needsExplanation ? [{ ...release, notes: [createUnusedFactsNote(releaseFacts)] }] : [release]
 }
 
-interface OutputContext {
-  /** The position of these values among the `count` sets of values in the text. */
-  readonly index: number
-  readonly count: number
-  readonly printed: HelmOutputs
-  readonly releases: readonly HelmFacts[]
+function parsePrintedValues(printedValues: PrintedValues): FoundRelease | ImportFailure {
+  const { text, firstLineIndex, valuesPath } = printedValues
+  const parsedText = parseYaml(text)
+  if (!parsedText.ok) {
+    const errorLine = firstLineIndex + parsedText.line
+    return createImportFailure('unreadable', getYamlErrorReason(parsedText), errorLine, parsedText.column)
+  }
+  const firstLineNumber = firstLineIndex + 1
+  // Helm prints `null` for no values, so an empty text was cut off.
+  if (text.trim() === '')
+    return createImportFailure('unrecognised', explainMissingHelmValues({}), firstLineNumber)
+  const values = getAtPath(parsedText.value, valuesPath) ?? {}
+  if (!isObject(values))
+    return createImportFailure('unrecognised', t`These values are not a map of settings.`, firstLineNumber)
+  return createReleaseWithoutFacts(printedValues, values)
 }
 
-/** Lists the releases to which the values may belong. If there are several, the user chooses. */
-function findMatchingReleases({ facts }: PrintedValues, { index, count, printed, releases }: OutputContext) {
-  const matchingReleases = releases
-    .filter((release) => mayBeSameRelease(release, facts))
-    .slice(0, 10 * maxOutputs)
-  if (facts.name !== undefined) return matchingReleases
-  // Somebody who asked about one release probably asked for its values, too.
-  const describedReleases = mergeFactsByRelease(printed.described.slice(0, maxOutputs)).flatMap((described) =>
-    matchingReleases.filter(
-      ({ name, namespace }) => name === described.name && namespace === described.namespace,
-    ),
-  )
-  if (count > 1) return describedReleases.length === count ? describedReleases.slice(index, index + 1) : []
-  return (describedReleases.length > 0 ? describedReleases : matchingReleases).filter(mayBeVcluster)
+function createReleaseWithoutFacts(printedValues: PrintedValues, values: JsonObject): FoundRelease {
+  const { text, firstLineIndex, valuesPath, includesChartDefaults } = printedValues
+  const canServeAsValuesFile = !includesChartDefaults && valuesPath.length === 0
+  const release: FoundRelease = {
+    ...createValuesRelease({ text, linesBefore: firstLineIndex }, values),
+    kind: 'helm-output',
+    title: includesChartDefaults
+      ? t`All values printed by "helm get", including the defaults`
+      : t`Values printed by "helm get"`,
+    valuesText: canServeAsValuesFile ? trimToOwnText(text) : null,
+    chart: { name: null, version: null, versionSource: t`the chart of the release` },
+    valuesOrigin: { text, valuesPath, lineOffset: firstLineIndex, columnOffset: 0 },
+  }
+  return includesChartDefaults ? { ...release, includesChartDefaults } : release
+}
+
+function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string | null): FoundRelease {
+  const namedRelease: FoundRelease = {
+    ...release,
+    chart: { ...release.chart, name: facts.chart ?? null, version: facts.version ?? loggedVersion },
+    release: toNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
+    notes: noteHelmStatus(facts),
+  }
+  return facts.revision === undefined ? namedRelease : { ...namedRelease, revision: Number(facts.revision) }
 }
 
 /** Explains why the facts in the text, and so their chart version, are not used for the values. */
-function noteUnusedFacts(facts: HelmFacts, releases: readonly HelmFacts[]): { notes?: ImportNote[] } {
-  if (releases.length === 0 || facts.version !== undefined) return {}
-  const names = releases
-    .slice(0, 5)
+function createUnusedFactsNote(releaseFacts: readonly HelmFacts[]): ImportNote {
+  const names = releaseFacts
+    .slice(0, maxNamesInMessage)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`
-  return { notes: [createNotIncludedNote(message)] }
+  return createNotIncludedNote(message)
 }
 
-function explainOutputWithoutValues(releases: readonly HelmFacts[]): ImportFailure {
-  const vclusterReleases = releases.filter(mayBeVcluster)
-  if (vclusterReleases.length > 0)
-    return createImportFailure(
-      'unrecognised',
-      explainMissingHelmValues(vclusterReleases.length === 1 ? (vclusterReleases[0] ?? {}) : {}),
-    )
-  const charts = [...new Set(releases.map(({ chart }) => chart))].slice(0, 5).join(', ')
-  return createImportFailure(
-    'unrecognised',
-    t`This output of Helm has no release of the vCluster chart, only of ${charts}.`,
-  )
+/** Returns the first failure, or else the release of vCluster among the results. */
+function chooseResult(
+  results: readonly (FoundRelease | ImportFailure)[],
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): FoundRelease | ImportFailure {
+  const failure = results.find((result) => !result.ok)
+  if (failure) return failure
+  const releases = results.filter((result) => result.ok)
+  const [firstRelease] = releases
+  // Without a chart name, there is nothing to choose by.
+  if (releases.length === 1 && firstRelease?.chart.name === null) return firstRelease
+  return chooseRelease(releases, knownSettings, options)
 }
-
-function parsePrintedValues({
-  text,
-  line,
-  at: valuesPath,
-  hasDefaults,
-}: PrintedValues): FoundRelease | ImportFailure {
-  const parsed = parseYaml(text)
-  if (!parsed.ok)
-    return createImportFailure('unreadable', getYamlErrorReason(parsed), line + parsed.line, parsed.column)
-  // Helm prints `null` for no values, so an empty text was cut off.
-  if (text.trim() === '') return createImportFailure('unrecognised', explainMissingHelmValues({}), line + 1)
-  const values = getAtPath(parsed.value, valuesPath) ?? {}
-  if (!isObject(values))
-    return createImportFailure('unrecognised', t`These values are not a map of settings.`, line + 1)
-  return {
-    ...createValuesRelease({ text, linesBefore: line }, values),
-    kind: 'helm-output',
-    title: hasDefaults
-      ? t`All values printed by "helm get", including the defaults`
-      : t`Values printed by "helm get"`,
-    valuesText: hasDefaults || valuesPath.length > 0 ? null : trimToOwnText(text),
-    ...(hasDefaults && { includesChartDefaults: hasDefaults }),
-    chart: { name: null, version: null, versionSource: t`the chart of the release` },
-    valuesOrigin: { text, valuesPath, lineOffset: line, columnOffset: 0 },
-  }
-}
-
-const addReleaseFacts = (
-  release: FoundRelease,
-  facts: HelmFacts,
-  loggedVersion: string | undefined,
-): FoundRelease => ({
-  ...release,
-  chart: { ...release.chart, name: facts.chart ?? null, version: facts.version ?? loggedVersion ?? null },
-  release: toNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
-  ...(facts.revision !== undefined && { revision: Number(facts.revision) }),
-  notes: noteHelmStatus(facts),
-})

@@ -2,188 +2,273 @@ import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
-import { parseCommandOptions } from './command.ts'
+import { parseCommandOptions } from './command-options.ts'
 import {
   parseHelmFactLines,
   parseHelmRecord,
   parseHelmListRow,
-  collectValidHelmFacts,
+  keepValidHelmFacts,
   findChartVersionInLabels,
   type HelmFacts,
 } from './helm-facts.ts'
-import { isHelmLogLine, type Section, splitTranscript } from './helm-transcript.ts'
+import { isHelmLogLine, type TranscriptSection, splitTranscript } from './helm-transcript.ts'
 import { unwrapSubchart } from './releases.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // Goes through the sections of a pasted terminal session and collects what Helm printed: values, and facts
 // about releases such as their name and chart version.
 
-/** One set of values in the output. */
-export interface PrintedValues {
+/** A piece of YAML or JSON in the session. */
+interface OutputText {
   readonly text: string
-  /** The line on which the text begins, from 0. */
-  readonly line: number
+  readonly firstLineIndex: number
+}
+
+/** One set of values that Helm printed. */
+export interface PrintedValues extends OutputText {
   /** The path of the values within the text. */
-  readonly at: Path
-  readonly hasDefaults: boolean
-  /** The facts about the release that the command or output of these values contains. */
+  readonly valuesPath: Path
+  readonly includesChartDefaults: boolean
+  /** What the command or the output of these values says about their release. */
   readonly facts: HelmFacts
 }
 
-/** Everything that Helm printed in a text, before it is sorted by release. */
+/** Everything that Helm printed in a session, before it is sorted by release. */
 export interface HelmOutputs {
-  readonly values: PrintedValues[]
+  readonly printedValues: PrintedValues[]
   /** The facts from outputs about a single release, such as `helm status`. */
-  readonly described: HelmFacts[]
-  /** The facts from `helm list`. */
-  readonly listed: HelmFacts[]
-  readonly sections: readonly Section[]
+  readonly singleReleaseFacts: HelmFacts[]
+  readonly helmListFacts: HelmFacts[]
+  readonly sections: readonly TranscriptSection[]
 }
 
-interface Collector extends HelmOutputs {
-  /** Commands whose output has not appeared yet: several can be entered at once. */
-  waiting: ValuesCommand[]
+/** Two versions of a pasted session, in which each line has the same index. */
+interface SessionLines {
+  /** The lines as the terminal showed them, including prompts and commands. */
+  readonly terminalLines: readonly string[]
+  /** The lines after the repair of pasted YAML, which may blank commands. Values are read from these. */
+  readonly yamlLines: readonly string[]
+}
+
+/** A `helm get values` or `helm get all`. */
+type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
+
+interface Collector extends HelmOutputs, SessionLines {
+  readonly knownSettings: KnownSettingsTree
+  /** The commands whose output has not appeared yet. Several can be entered at once. */
+  pendingCommands: ValuesCommand[]
+}
+
+/** Only the start of a command line is examined, which limits the work of the patterns. */
+const maxCommandLineLength = 1000
+/** Matches `helm` and its arguments, up to a pipe, a redirection, the next command or a comment. */
+const helmCallPattern = /\bhelm(?:\.exe)?[ \t](?<argumentsText>[^|>;&#]*)/g
+const shellQuotingPattern = /["'\\`]/g
+/** Matches `helm get values a > values.yaml`. */
+const redirectedHelmCallPattern = /\bhelm\b.*\s>/
+/** Matches a heading such as `USER-SUPPLIED VALUES:`. The keys of values start with a small letter. */
+const headingPattern = /^[A-Z]/
+const firstWordPattern = /\w+/
+
+export function collectHelmOutputs(lines: SessionLines, knownSettings: KnownSettingsTree): HelmOutputs {
+  const collector: Collector = {
+    ...lines,
+    knownSettings,
+    sections: splitTranscript(lines.terminalLines),
+    printedValues: [],
+    singleReleaseFacts: [],
+    helmListFacts: [],
+    pendingCommands: [],
+  }
+  let previousSection: TranscriptSection | undefined
+  for (const section of collector.sections) {
+    addSection(collector, section, previousSection)
+    previousSection = section
+  }
+  return collector
+}
+
+function addSection(
+  collector: Collector,
+  section: TranscriptSection,
+  previousSection: TranscriptSection | undefined,
+): void {
+  const lines = getTerminalLines(collector, section)
+  switch (section.kind) {
+    case 'command':
+      // If a new command follows any output, the earlier commands have finished.
+      if (previousSection?.kind !== 'command') collector.pendingCommands = []
+      collector.pendingCommands.push(...findValuesCommands(lines.join(' ')))
+      break
+    case 'metadataLines':
+      addSingleReleaseFacts(collector, parseHelmFactLines(lines))
+      break
+    case 'releaseTable':
+      for (const row of lines) addHelmListFacts(collector, parseHelmListRow(row))
+      break
+    case 'manifest':
+      addVersionFromManifest(collector, lines.join('\n'))
+      break
+    case 'structuredOutput':
+    case 'otherYaml':
+      addUnlabelledOutput(collector, extractYaml(collector, section))
+      break
+    case 'userValues':
+    case 'computedValues':
+      addValuesBelowHeading(collector, section, previousSection)
+      break
+    case 'otherText':
+      break
+  }
+}
+
+function getTerminalLines({ terminalLines }: SessionLines, section: TranscriptSection): readonly string[] {
+  return terminalLines.slice(section.startIndex, section.endIndex)
 }
 
 /**
- * Collects the outputs in a text.
- * @param lines the lines of the text, including the commands
- * @param cleaned the same lines without copy-and-paste damage; values are read from these
+ * Returns the YAML of a section. Its heading and log lines become blank, so that line numbers stay the same.
  */
-export function collectHelmOutputs(
-  lines: readonly string[],
-  cleaned: readonly string[],
-  tree: KnownSettingsTree,
-): HelmOutputs {
-  const sections = splitTranscript(lines)
-  const outputs: Collector = { values: [], described: [], listed: [], sections, waiting: [] }
-  for (const [index, { kind, start, end }] of sections.entries()) {
-    const sectionLines = lines.slice(start, end)
-    // Log lines and the heading become blank, so that line numbers stay the same.
-    const getValuesText = (): string =>
-      cleaned
-        .slice(start, end)
-        .map((line, lineIndex) =>
-          isHelmLogLine(line) || (lineIndex === 0 && /^[A-Z]/.test(line)) ? '' : line,
-        )
-        .join('\n')
-    const previous = sections[index - 1]
-    if (kind === 'command') addCommand(outputs, sectionLines.join(' '), previous?.kind === 'command')
-    else if (kind === 'facts') addFacts(outputs, parseHelmFactLines(sectionLines))
-    else if (kind === 'rows') for (const row of sectionLines) addListed(outputs, parseHelmListRow(row))
-    else if (kind === 'manifest') addManifest(outputs, sectionLines.join('\n'))
-    else if (kind === 'record' || kind === 'yaml')
-      addUnlabelledOutput(outputs, { text: getValuesText(), line: start }, tree)
-    else if (kind === 'supplied' || (kind === 'computed' && previous?.kind !== 'supplied')) {
-      // `supplied` and `computed` are values below a heading. Only `helm get all` and `helm install --debug`
-      // print them right after the line `TEST SUITE:`.
-      const followsReleaseHeader =
-        previous?.kind === 'facts' && lines.slice(previous.start, start).some(isLastHeaderLine)
-      const headerFacts = followsReleaseHeader ? outputs.described.at(-1) : undefined
-      addValues(
-        outputs,
-        { text: getValuesText(), line: start, hasDefaults: kind === 'computed' },
-        headerFacts,
-      )
-    }
+function extractYaml({ yamlLines }: SessionLines, { startIndex, endIndex }: TranscriptSection): OutputText {
+  const lines = yamlLines.slice(startIndex, endIndex).map((line, index) => {
+    const isHeading = index === 0 && headingPattern.test(line)
+    return isHeading || isHelmLogLine(line) ? '' : line
+  })
+  return { text: lines.join('\n'), firstLineIndex: startIndex }
+}
+
+/** Finds the commands in a line that print values to the terminal. */
+function findValuesCommands(fullLine: string): readonly ValuesCommand[] {
+  const line = fullLine.slice(0, maxCommandLineLength)
+  if (redirectedHelmCallPattern.test(line)) return []
+  const helmCalls = [...line.matchAll(helmCallPattern)]
+  return helmCalls
+    .map((call) => parseValuesCommand(call.groups?.['argumentsText'] ?? ''))
+    .filter((command) => command !== null)
+}
+
+/** Parses arguments such as `get values team-a -n teams --all`. Returns null for Helm's other commands. */
+function parseValuesCommand(argumentsText: string): ValuesCommand | null {
+  const words = argumentsText.replaceAll(shellQuotingPattern, '').trim().split(/\s+/)
+  const options = parseCommandOptions(words)
+  const [verb, subject, name] = options.positionalArguments
+  const isValuesCommand = verb === 'get' && (subject === 'values' || subject === 'all')
+  if (!isValuesCommand) return null
+  const namespace = options.getLastValue('namespace', 'n')
+  const revision = options.getLastValue('revision')
+  return {
+    facts: keepValidHelmFacts({ name, namespace, revision }),
+    includesChartDefaults: options.isSwitchOn('all') || options.isSwitchOn('a'),
   }
-  return outputs
 }
 
-const isLastHeaderLine = (line: string): boolean => line.startsWith('TEST SUITE:')
-
-/** A command that prints values. */
-interface ValuesCommand {
-  readonly facts: HelmFacts
-  readonly hasDefaults: boolean
+function addSingleReleaseFacts(collector: Collector, facts: HelmFacts): void {
+  if (facts.name !== undefined || facts.chart !== undefined) collector.singleReleaseFacts.push(facts)
 }
 
-/** Finds each `helm get values` and `helm get all` in a command line. */
-function findValuesCommands(line: string): readonly ValuesCommand[] {
-  return [...line.slice(0, 1000).matchAll(/\bhelm(?:\.exe)?[ \t]([^|>;&#]*)/g)].flatMap(
-    ({ 1: rest = '' }) => {
-      const words = rest.replaceAll(/["'\\`]/g, '').trim()
-      const { positional, all, has } = parseCommandOptions(words.split(/\s+/))
-      const [verb, subject, name] = positional
-      if (verb !== 'get' || (subject !== 'values' && subject !== 'all')) return []
-      const fields: Partial<Record<keyof HelmFacts, string | undefined>> = {
-        name,
-        namespace: all('namespace', 'n').at(-1),
-        revision: all('revision').at(-1),
-      }
-      return [{ facts: collectValidHelmFacts((field) => fields[field]), hasDefaults: has('all') || has('a') }]
-    },
-  )
+function addHelmListFacts(collector: Collector, facts: HelmFacts | null): void {
+  if (facts?.name !== undefined) collector.helmListFacts.push(facts)
 }
 
-function addCommand(outputs: Collector, line: string, followsCommand: boolean): void {
-  const commands = findValuesCommands(line)
-  if (!followsCommand) outputs.waiting = []
-  // A command that writes to a file prints nothing.
-  if (!/\bhelm\b.*\s>/.test(line.slice(0, 1000))) outputs.waiting.push(...commands)
+/** Before Helm 3.13, `helm get all` has the chart version only in the manifests below the values. */
+function addVersionFromManifest({ printedValues }: Collector, manifest: string): void {
+  const lastValues = printedValues.at(-1)
+  const version = findChartVersionInLabels(manifest)
+  if (!lastValues || version === null) return
+  printedValues[printedValues.length - 1] = { ...lastValues, facts: { version, ...lastValues.facts } }
 }
 
-function addFacts({ described }: Collector, facts: HelmFacts): void {
-  if (facts.name !== undefined || facts.chart !== undefined) described.push(facts)
-}
-
-function addListed({ listed }: Collector, facts: HelmFacts | null): void {
-  if (facts?.name !== undefined) listed.push(facts)
-}
-
-/** Before Helm 3.13, `helm get all` has the version only in the manifests. */
-function addManifest({ values }: Collector, manifest: string): void {
-  const [lastValues, version] = [values.at(-1), findChartVersionInLabels(manifest)]
-  if (lastValues && version !== null)
-    values[values.length - 1] = { ...lastValues, facts: { version, ...lastValues.facts } }
-}
-
-function addValues(
-  outputs: Collector,
-  values: Pick<PrintedValues, 'text' | 'line'> & { readonly hasDefaults?: boolean },
-  headerFacts?: HelmFacts,
+/** Adds the values below `USER-SUPPLIED VALUES:` or `COMPUTED VALUES:`. */
+function addValuesBelowHeading(
+  collector: Collector,
+  section: TranscriptSection,
+  previousSection: TranscriptSection | undefined,
 ): void {
-  const command = outputs.waiting.shift()
-  const isOtherRelease = command?.facts.name !== undefined && command.facts.name !== headerFacts?.name
-  const facts = { ...command?.facts, ...(!isOtherRelease && headerFacts) }
-  outputs.values.push({ at: [], hasDefaults: command?.hasDefaults === true, ...values, facts })
+  const includesChartDefaults = section.kind === 'computedValues'
+  // If one command prints both, the computed values only repeat the user's values with the defaults.
+  if (includesChartDefaults && previousSection?.kind === 'userValues') return
+
+  const commandFacts = collector.pendingCommands.shift()?.facts ?? {}
+  const headerFacts = findReleaseHeaderFacts(collector, previousSection)
+  const canBeSameRelease = commandFacts.name === undefined || commandFacts.name === headerFacts.name
+  const facts = canBeSameRelease ? { ...commandFacts, ...headerFacts } : commandFacts
+  collector.printedValues.push({
+    ...extractYaml(collector, section),
+    valuesPath: [],
+    includesChartDefaults,
+    facts,
+  })
+}
+
+/**
+ * Returns the facts above a set of values, if the same command printed them. Only `helm get all` and
+ * `helm install --debug` do so, and their facts end with the line `TEST SUITE:`.
+ */
+function findReleaseHeaderFacts(
+  collector: Collector,
+  previousSection: TranscriptSection | undefined,
+): HelmFacts {
+  if (previousSection?.kind !== 'metadataLines') return {}
+  const isReleaseHeader = getTerminalLines(collector, previousSection).some((line) =>
+    line.startsWith('TEST SUITE:'),
+  )
+  if (!isReleaseHeader) return {}
+  return collector.singleReleaseFacts.at(-1) ?? {}
 }
 
 /**
  * Adds JSON or YAML without a heading. Only its content shows whether it is values or facts about releases.
  */
-function addUnlabelledOutput(
-  outputs: Collector,
-  output: Pick<PrintedValues, 'text' | 'line'>,
-  tree: KnownSettingsTree,
-): void {
-  const parsed = parseYaml(output.text)
-  if (!parsed.ok) {
-    // Invalid YAML counts as values if a command asked for them, or its first word is a top-level setting.
-    const isValues = outputs.waiting.length > 0 || tree.children.has(/\w+/.exec(output.text)?.[0] ?? '')
-    if (isValues) addValues(outputs, output)
+function addUnlabelledOutput(collector: Collector, output: OutputText): void {
+  const parsedOutput = parseYaml(output.text)
+  if (!parsedOutput.ok) {
+    if (looksLikeInvalidValues(collector, output.text)) addUnlabelledValues(collector, output)
     return
   }
-  const { value } = parsed
-  const facts = parseHelmRecord(value)
-  if (Array.isArray(value)) {
-    for (const item of value as readonly Json[]) addListed(outputs, parseHelmRecord(item))
+  const content = parsedOutput.value
+  if (Array.isArray(content)) {
+    for (const item of content as readonly Json[]) addHelmListFacts(collector, parseHelmRecord(item))
     return
   }
-  if (facts) {
-    addFacts(outputs, facts)
-    // `helm status` has the values, and leaves out `config` if there are none.
-    if (getAtPath(value, ['info']) !== undefined)
-      outputs.values.push({ ...output, at: ['config'], hasDefaults: false, facts })
+  const facts = parseHelmRecord(content)
+  if (!facts) {
+    if (looksLikeValues(collector, content, output.text)) addUnlabelledValues(collector, output)
     return
   }
-  // Helm prints `null` for a release without values.
-  const isValues =
-    value === null ? output.text.trim() === 'null' : looksLikeValues(value, outputs.waiting.length > 0, tree)
-  if (isValues) addValues(outputs, output)
+  addSingleReleaseFacts(collector, facts)
+  // `helm status` also has the values, in `config`. It leaves out that field if there are none.
+  const isStatusOutput = getAtPath(content, ['info']) !== undefined
+  if (isStatusOutput) {
+    collector.printedValues.push({ ...output, valuesPath: ['config'], includesChartDefaults: false, facts })
+  }
 }
 
-const looksLikeValues = (value: Json, areValuesExpected: boolean, tree: KnownSettingsTree): boolean =>
-  isObject(value) &&
-  value['kind'] === undefined &&
-  (areValuesExpected || detectValuesFormat(value, tree) !== 'foreign' || unwrapSubchart(value, tree) !== null)
+/**
+ * Without a heading, only the command tells whose values these are, and whether they include the defaults.
+ */
+function addUnlabelledValues(collector: Collector, output: OutputText): void {
+  const { facts = {}, includesChartDefaults = false } = collector.pendingCommands.shift() ?? {}
+  collector.printedValues.push({ ...output, valuesPath: [], includesChartDefaults, facts })
+}
+
+/** Invalid YAML counts as values if a command asked for them, or if its first word is a top-level setting. */
+function looksLikeInvalidValues({ pendingCommands, knownSettings }: Collector, text: string): boolean {
+  if (pendingCommands.length > 0) return true
+  const firstWord = firstWordPattern.exec(text)?.[0] ?? ''
+  return knownSettings.children.has(firstWord)
+}
+
+function looksLikeValues(
+  { pendingCommands, knownSettings }: Collector,
+  content: Json,
+  text: string,
+): boolean {
+  // Helm prints `null` for a release without values.
+  if (content === null) return text.trim() === 'null'
+  if (!isObject(content)) return false
+  const isKubernetesObject = content['kind'] !== undefined
+  if (isKubernetesObject) return false
+  if (pendingCommands.length > 0) return true
+  const hasVclusterSettings = detectValuesFormat(content, knownSettings) !== 'foreign'
+  return hasVclusterSettings || unwrapSubchart(content, knownSettings) !== null
+}

@@ -2,118 +2,96 @@ import { isBlankLine } from '../../text/paste/paste-repair.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
 
 // Splits a pasted terminal session into sections, each of which is a command or one part of Helm's output.
+// Source: helm/helm, pkg/cmd of Helm 4 and cmd/helm of Helm 3.
 
-/**
- * `facts`: the lines `NAME: a` of `helm get metadata`, `helm status` and `helm get all`. `rows`: the table of
- * `helm list`. `supplied` and `computed`: values below their heading. `record`: JSON, or YAML that describes
- * releases. `yaml`: any other YAML.
- */
 type SectionKind =
   | 'command'
-  | 'facts'
-  | 'rows'
-  | 'supplied'
-  | 'computed'
+  /** Lines such as `NAME: a`, from `helm get metadata`, `helm status` or `helm get all`. */
+  | 'metadataLines'
+  /** The table of `helm list`. */
+  | 'releaseTable'
+  | 'userValues'
+  | 'computedValues'
   | 'manifest'
-  | 'record'
-  | 'yaml'
-  | 'other'
+  /** Any JSON, or the YAML that describes releases. */
+  | 'structuredOutput'
+  | 'otherYaml'
+  | 'otherText'
 
-/** Consecutive lines of a terminal that belong together. Lines count from 0, and `end` is not included. */
-export interface Section {
+/**
+ * Consecutive lines of a terminal that belong together. Lines count from 0, and `endIndex` is not included.
+ */
+export interface TranscriptSection {
   readonly kind: SectionKind
-  readonly start: number
-  end: number
+  readonly startIndex: number
+  endIndex: number
 }
 
-const headings: ReadonlyMap<string, SectionKind> = new Map([
-  ['USER-SUPPLIED VALUES:', 'supplied'],
-  ['COMPUTED VALUES:', 'computed'],
+/** A line either starts a section of some kind, or continues the current one. */
+type LineRole = SectionKind | 'continuation'
+
+interface LineInContext {
+  readonly line: string
+  readonly lineAbove: string
+  readonly lineBelow: string
+  /** The kind of the section above the line; undefined for the first line. */
+  readonly currentKind: SectionKind | undefined
+  readonly firstLineOfSection: string
+  readonly isSecondLineOfSection: boolean
+}
+
+/** A line of YAML that is not indented. `key` is empty if the line has none. */
+interface TopLevelLine {
+  readonly key: string
+  readonly lineIndex: number
+}
+
+const sectionKindsByHeading: ReadonlyMap<string, SectionKind> = new Map([
+  ['USER-SUPPLIED VALUES:', 'userValues'],
+  ['COMPUTED VALUES:', 'computedValues'],
   ['MANIFEST:', 'manifest'],
   ['HOOKS:', 'manifest'],
-  ['RESOURCES:', 'other'],
-  ['NOTES:', 'other'],
+  ['RESOURCES:', 'otherText'],
+  ['NOTES:', 'otherText'],
 ])
 
-const factLine =
+/** Only the start of a line is examined, which limits the work of the patterns. */
+const maxExaminedLineLength = 500
+
+/**
+ * Matches an optional prompt that ends in a sign and a space, such as `$ ` or `~/work ❯ `, and then a command
+ * such as `sudo helm list`.
+ */
+const helmCommandPattern = /^(?:(?:[^\s:#][^:]{0,200})?[$#%>❯➜+] )?(?:sudo )?helm(?:\.exe)?[ \t]+[a-z-]/
+/** Matches a backslash, or the backtick of PowerShell, at the end of a line. */
+const lineContinuationPattern = /[\\`]$/
+/** Matches lines such as `WARNING: …`, `level=DEBUG …`, `W0102 10:…` or `install.go:214: …`. */
+const logLinePattern = /^(?:WARNING: |Error: |level=|[IWE]\d{4} \d\d:|\S+\.go:\d+: )/
+const indentedLinePattern = /^\s/
+
+const metadataLinePattern =
   /^(?:NAME|NAMESPACE|CHART|VERSION|APP_VERSION|REVISION|STATUS|LAST DEPLOYED|DEPLOYED_AT|ANNOTATIONS|LABELS|DEPENDENCIES|DESCRIPTION|APPLY_METHOD|TEST SUITE):(?:\s|$)/
-const listHeader = /^NAME\s+NAMESPACE\s+(?:REVISION|CHART)\b/
-/** Also without the head of the table, as after `grep`. */
-const listRow = /^[a-z\d][\w.-]*\s+[a-z\d][\w-]*\s+\d+\s+\d{4}-\d\d-\d\d\s/
-/** A command after any prompt, or without one. */
-const helmCommand = /^(?:(?:[^\s:#][^:]{0,200})?[$#%>❯➜+] )?(?:sudo )?helm(?:\.exe)?[ \t]+[a-z-]/
-const topLevelKey = /^["']?([a-z][\w-]*)["']?:(?:\s|$)/
+const listHeaderPattern = /^NAME\s+NAMESPACE\s+(?:REVISION|CHART)\b/
+/**
+ * Matches a row such as `team-a teams 3 2026-01-02 …`. Rows also appear without the header, as after `grep`.
+ */
+const listRowPattern = /^[a-z\d][\w.-]*\s+[a-z\d][\w-]*\s+\d+\s+\d{4}-\d\d-\d\d\s/
+const historyHeaderPattern = /^REVISION\s+UPDATED\s/
+
+/** Matches the start of JSON, or the `null` that Helm prints for no values. */
+const jsonStartPattern = /^(?:[{[]\s*(?:["{}\]]|$)|null\s*$)/
+const jsonEndPattern = /^[}\]]/
+/** Each item of `helm list -o yaml` starts with this. */
+const yamlListItemStart = '- app_version:'
+const topLevelKeyPattern = /^["']?(?<key>[a-z][\w-]*)["']?:(?:\s|$)/
+/** Matches an indented line, a list item or an empty line, all of which belong to the key above them. */
+const nestedYamlLinePattern = /^(?:[\s-]|$)/
 
 /**
- * Checks whether a line is a warning or a log line of `--debug`, which a terminal shows between the lines of
- * the output.
+ * With `-o yaml`, `helm get metadata` prints the key `deployedAt`, and `helm status` the key `info`. Values
+ * have neither. The patterns match the other top-level keys of these outputs.
  */
-export const isHelmLogLine = (line: string): boolean =>
-  /^(?:WARNING: |Error: |level=|[IWE]\d{4} \d\d:|\S+\.go:\d+: )/.test(line)
-
-/**
- * Splits what a terminal shows of Helm's commands. Source: helm/helm, pkg/cmd of Helm 4 and cmd/helm of Helm
- * 3.
- */
-export function splitTranscript(lines: readonly string[]): readonly Section[] {
-  const recordEndByStart = findYamlRecords(lines)
-  const sections: Section[] = []
-  for (let index = 0; index < lines.length; index++) {
-    const lastSection = sections.at(-1)
-    const end = recordEndByStart.get(index)
-    const kind = end === undefined ? detectSectionStart(lines, index, lastSection) : 'record'
-    if (kind !== null) sections.push({ kind, start: index, end: end ?? index + 1 })
-    else if (lastSection) lastSection.end = index + 1
-    if (end !== undefined) index = end - 1
-  }
-  return sections
-}
-
-/** Returns the kind of section that begins with a line, or null if the line continues the last section. */
-function detectSectionStart(
-  lines: readonly string[],
-  index: number,
-  lastSection: Section | undefined,
-): SectionKind | null {
-  const line = (lines[index] ?? '').slice(0, 500)
-  const currentKind = lastSection?.kind
-  // A backslash, or a backtick in PowerShell, continues a command.
-  if (currentKind === 'command' && /[\\`]$/.test(lines[index - 1] ?? '')) return null
-  const needsNewSection = currentKind === undefined || currentKind === 'command'
-  if (isBlankLine(line) || isHelmLogLine(line)) return needsNewSection ? 'other' : null
-  if (/^\s/.test(line)) return needsNewSection ? 'other' : null
-  const isValues = currentKind === 'supplied' || currentKind === 'computed' || currentKind === 'yaml'
-  // In values, such a line is a comment unless an output begins below it.
-  const isComment = line.startsWith('#') && isValues && topLevelKey.test(lines[index + 1] ?? '')
-  if (startsWithPrompt(line) || (helmCommand.test(line) && !isComment)) return 'command'
-  const heading = headings.get(line.trimEnd())
-  if (heading) return heading
-  if (factLine.test(line)) return currentKind === 'facts' && !line.startsWith('NAME:') ? null : 'facts'
-  if (listHeader.test(line) || listRow.test(line)) return currentKind === 'rows' ? null : 'rows'
-  // The table of `helm history`.
-  if (/^REVISION\s+UPDATED\s/.test(line)) return 'other'
-  const isFirstLineBelowHeading =
-    isValues && currentKind !== 'yaml' && index === (lastSection?.start ?? 0) + 1
-  // The start of JSON, or the `null` that Helm prints for no values.
-  if (/^(?:[{[]\s*(?:["{}\]]|$)|null\s*$)/.test(line)) return isFirstLineBelowHeading ? null : 'record'
-  // An item of `helm list -o yaml`.
-  if (line.startsWith('- app_version:'))
-    return currentKind === 'record' && !isJsonRecord(lines, lastSection) ? null : 'record'
-  // Text that is not understood stays in the values, so that they are rejected instead of cut short.
-  if (isValues || currentKind === 'manifest') return null
-  if (topLevelKey.test(line)) return 'yaml'
-  if (currentKind === 'record') return /^[}\]]/.test(line) ? null : 'other'
-  return needsNewSection ? 'other' : null
-}
-
-const isJsonRecord = (lines: readonly string[], section: Section | undefined): boolean =>
-  lines[section?.start ?? 0]?.startsWith('-') !== true
-
-/**
- * The top-level keys of `helm get metadata` and `helm status` with `-o yaml`. Each is listed under a marker
- * key that values never have.
- */
-const recordKeysByMarker: ReadonlyMap<string, RegExp> = new Map([
+const siblingKeyPatternsByTypicalKey: ReadonlyMap<string, RegExp> = new Map([
   [
     'deployedAt',
     /^(?:annotations|appVersion|applyMethod|chart|dependencies|labels|name|namespace|revision|status|version)$/,
@@ -121,27 +99,162 @@ const recordKeysByMarker: ReadonlyMap<string, RegExp> = new Map([
   ['info', /^(?:apply_method|chart|config|hooks|manifest|name|namespace|version)$/],
 ])
 
-/**
- * Finds these YAML outputs, and maps the first line of each to its end. Nothing separates such an output from
- * values next to it, but Helm sorts its keys, so it ends where the alphabetical order ends.
- */
-function findYamlRecords(lines: readonly string[]): ReadonlyMap<number, number> {
-  // Indented lines, list items and blank lines belong to the key above them.
-  const topLevelLines = lines.flatMap((line, index) =>
-    /^(?:[\s-]|$)/.test(line) && !line.startsWith('- app_version:')
-      ? []
-      : [{ name: topLevelKey.exec(line)?.[1] ?? '', index }],
-  )
-  const getKey = (position: number): string => topLevelLines[position]?.name ?? ''
-  const recordEndByStart = new Map<number, number>()
-  for (const [position, { name }] of topLevelLines.entries()) {
-    const keyPattern = recordKeysByMarker.get(name)
-    if (!keyPattern) continue
-    let [first, last] = [position, position]
-    while (keyPattern.test(getKey(first - 1)) && getKey(first - 1) < getKey(first)) first--
-    while (keyPattern.test(getKey(last + 1)) && getKey(last + 1) > getKey(last)) last++
-    if (last > position)
-      recordEndByStart.set(topLevelLines[first]?.index ?? 0, topLevelLines[last + 1]?.index ?? lines.length)
+export function splitTranscript(lines: readonly string[]): readonly TranscriptSection[] {
+  const releaseYamlByStartIndex = findReleaseYamlSections(lines)
+  const sections: TranscriptSection[] = []
+  let lineIndex = 0
+  while (lineIndex < lines.length) {
+    const releaseYaml = releaseYamlByStartIndex.get(lineIndex)
+    if (releaseYaml) {
+      sections.push(releaseYaml)
+      lineIndex = releaseYaml.endIndex
+    } else {
+      addLineToSections(sections, lines, lineIndex)
+      lineIndex++
+    }
   }
-  return recordEndByStart
+  return sections
+}
+
+/**
+ * Checks whether a line is a warning or a log line of `--debug`, which a terminal shows between the lines of
+ * the output.
+ */
+export function isHelmLogLine(line: string): boolean {
+  return logLinePattern.test(line)
+}
+
+function addLineToSections(sections: TranscriptSection[], lines: readonly string[], lineIndex: number): void {
+  const currentSection = sections.at(-1)
+  const sectionStartIndex = currentSection?.startIndex ?? 0
+  const role = classifyLine({
+    line: (lines[lineIndex] ?? '').slice(0, maxExaminedLineLength),
+    lineAbove: lines[lineIndex - 1] ?? '',
+    lineBelow: lines[lineIndex + 1] ?? '',
+    currentKind: currentSection?.kind,
+    firstLineOfSection: lines[sectionStartIndex] ?? '',
+    isSecondLineOfSection: lineIndex === sectionStartIndex + 1,
+  })
+  const endIndex = lineIndex + 1
+  if (role !== 'continuation') sections.push({ kind: role, startIndex: lineIndex, endIndex })
+  else if (currentSection) currentSection.endIndex = endIndex
+}
+
+function classifyLine(context: LineInContext): LineRole {
+  const { line, lineAbove, currentKind } = context
+  if (currentKind === 'command' && lineContinuationPattern.test(lineAbove)) return 'continuation'
+  const isNeutralLine = isBlankLine(line) || isHelmLogLine(line) || indentedLinePattern.test(line)
+  if (isNeutralLine) return continueOrStartOutput(currentKind)
+  if (isCommandLine(context)) return 'command'
+  return (
+    classifyLabelOrTableLine(context) ?? classifyStructuredStart(context) ?? classifyRemainingLine(context)
+  )
+}
+
+/** A line without a meaning of its own belongs to the output above it, but never to a command. */
+function continueOrStartOutput(currentKind: SectionKind | undefined): LineRole {
+  const isInOutput = currentKind !== undefined && currentKind !== 'command'
+  return isInOutput ? 'continuation' : 'otherText'
+}
+
+function isCommandLine({ line, lineBelow, currentKind }: LineInContext): boolean {
+  if (startsWithPrompt(line)) return true
+  // The `#` in `# helm get values` may be the prompt of root. But between the keys of values, it starts a
+  // comment.
+  const isYamlComment =
+    line.startsWith('#') && canContainValues(currentKind) && topLevelKeyPattern.test(lineBelow)
+  return helmCommandPattern.test(line) && !isYamlComment
+}
+
+function canContainValues(kind: SectionKind | undefined): boolean {
+  return hasValuesHeading(kind) || kind === 'otherYaml'
+}
+
+function hasValuesHeading(kind: SectionKind | undefined): boolean {
+  return kind === 'userValues' || kind === 'computedValues'
+}
+
+/** Recognises the headings, labelled lines and tables that Helm prints. Returns null for any other line. */
+function classifyLabelOrTableLine({ line, currentKind }: LineInContext): LineRole | null {
+  const kindBelowHeading = sectionKindsByHeading.get(line.trimEnd())
+  if (kindBelowHeading) return kindBelowHeading
+  if (metadataLinePattern.test(line)) {
+    const isAboutSameRelease = currentKind === 'metadataLines' && !line.startsWith('NAME:')
+    return isAboutSameRelease ? 'continuation' : 'metadataLines'
+  }
+  if (listHeaderPattern.test(line) || listRowPattern.test(line)) {
+    return currentKind === 'releaseTable' ? 'continuation' : 'releaseTable'
+  }
+  return historyHeaderPattern.test(line) ? 'otherText' : null
+}
+
+/** Recognises the start of JSON, and an item of `helm list -o yaml`. Returns null for any other line. */
+function classifyStructuredStart(context: LineInContext): LineRole | null {
+  const { line, currentKind, firstLineOfSection, isSecondLineOfSection } = context
+  if (jsonStartPattern.test(line)) {
+    const isRightBelowValuesHeading = hasValuesHeading(currentKind) && isSecondLineOfSection
+    return isRightBelowValuesHeading ? 'continuation' : 'structuredOutput'
+  }
+  if (line.startsWith(yamlListItemStart)) {
+    const isInYamlList = currentKind === 'structuredOutput' && firstLineOfSection.startsWith('-')
+    return isInYamlList ? 'continuation' : 'structuredOutput'
+  }
+  return null
+}
+
+function classifyRemainingLine({ line, currentKind }: LineInContext): LineRole {
+  // Text that is not understood stays in the values, so that they are rejected instead of cut short.
+  if (canContainValues(currentKind) || currentKind === 'manifest') return 'continuation'
+  if (topLevelKeyPattern.test(line)) return 'otherYaml'
+  if (currentKind === 'structuredOutput') return jsonEndPattern.test(line) ? 'continuation' : 'otherText'
+  return continueOrStartOutput(currentKind)
+}
+
+/**
+ * Finds the YAML that `helm get metadata` and `helm status` print. Nothing separates it from values next to
+ * it, but Helm sorts its keys, so it extends as far as the alphabetical order does.
+ */
+function findReleaseYamlSections(lines: readonly string[]): ReadonlyMap<number, TranscriptSection> {
+  const topLevelLines = listTopLevelLines(lines)
+  const keys = topLevelLines.map(({ key }) => key)
+  const sectionsByStartIndex = new Map<number, TranscriptSection>()
+  for (const [keyIndex, key] of keys.entries()) {
+    const siblingKeyPattern = siblingKeyPatternsByTypicalKey.get(key)
+    if (!siblingKeyPattern) continue
+    const { firstKeyIndex, lastKeyIndex } = findSortedRun(keys, keyIndex, siblingKeyPattern)
+    // In Helm's output, the typical key is always followed by others, such as `name`.
+    if (lastKeyIndex === keyIndex) continue
+    const startIndex = topLevelLines[firstKeyIndex]?.lineIndex ?? 0
+    const endIndex = topLevelLines[lastKeyIndex + 1]?.lineIndex ?? lines.length
+    sectionsByStartIndex.set(startIndex, { kind: 'structuredOutput', startIndex, endIndex })
+  }
+  return sectionsByStartIndex
+}
+
+function listTopLevelLines(lines: readonly string[]): readonly TopLevelLine[] {
+  const topLevelLines: TopLevelLine[] = []
+  for (const [lineIndex, line] of lines.entries()) {
+    const belongsToKeyAbove = nestedYamlLinePattern.test(line) && !line.startsWith(yamlListItemStart)
+    if (belongsToKeyAbove) continue
+    topLevelLines.push({ key: topLevelKeyPattern.exec(line)?.groups?.['key'] ?? '', lineIndex })
+  }
+  return topLevelLines
+}
+
+/** Goes up and down from one key for as long as the keys match a pattern and are in alphabetical order. */
+function findSortedRun(
+  keys: readonly string[],
+  middleKeyIndex: number,
+  keyPattern: RegExp,
+): { firstKeyIndex: number; lastKeyIndex: number } {
+  const getKey = (index: number): string => keys[index] ?? ''
+  const canExtendUp = (index: number): boolean =>
+    keyPattern.test(getKey(index - 1)) && getKey(index - 1) < getKey(index)
+  const canExtendDown = (index: number): boolean =>
+    keyPattern.test(getKey(index + 1)) && getKey(index + 1) > getKey(index)
+  let firstKeyIndex = middleKeyIndex
+  while (canExtendUp(firstKeyIndex)) firstKeyIndex--
+  let lastKeyIndex = middleKeyIndex
+  while (canExtendDown(lastKeyIndex)) lastKeyIndex++
+  return { firstKeyIndex, lastKeyIndex }
 }

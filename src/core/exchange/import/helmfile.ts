@@ -8,43 +8,67 @@ import {
 } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 
+// Resolves `inherit` and `defaultInherit` in a Helmfile, with which a release takes fields from the entries
+// of `templates`. Source: helmfile/helmfile, pkg/state/state_exec_tmpl.go.
+
 /** Limits how deeply templates may inherit from each other. */
 const maxDepth = 5
 
 /**
- * Returns a release of a Helmfile with everything that it inherits from `templates`, or the same object if it
- * inherits nothing. Lists are joined. For other fields, the template wins. Source: helmfile/helmfile,
- * pkg/state/state_exec_tmpl.go.
+ * Returns a release with everything that it inherits, or the same object if it inherits nothing. Lists are
+ * joined. For other fields, the template wins against the release.
  */
-export function applyHelmfileInheritance(release: JsonObject, file: Json, depth = 0): JsonObject {
-  const templates = getAtPath(file, ['templates'])
-  // `defaultInherit` applies to releases only, not to the templates that they inherit.
-  const defaultEntries =
-    depth === 0 && Array.isArray(getAtPath(file, ['releases']))
-      ? toListOfOneOrMany(getAtPath(file, ['defaultInherit']))
-      : []
+export function applyHelmfileInheritance(release: JsonObject, helmfile: Json): JsonObject {
+  const templatesByName = getAtPath(helmfile, ['templates'])
+  if (!isObject(templatesByName)) return release
+  // `defaultInherit` applies only to the items of `releases`, so not in a file without that list.
+  const hasReleaseList = Array.isArray(getAtPath(helmfile, ['releases']))
+  const defaultEntries = hasReleaseList ? toListOfOneOrMany(getAtPath(helmfile, ['defaultInherit'])) : []
   const inheritEntries = [...defaultEntries, ...toListOfOneOrMany(release['inherit'])]
-  if (inheritEntries.length === 0 || !isObject(templates) || depth === maxDepth) return release
-  const { inherit: _, ...releaseFields } = release
-  const inheritedTemplates = inheritEntries.flatMap((entry) => {
-    const name = isObject(entry) ? entry['template'] : entry
-    const template = typeof name === 'string' && Object.hasOwn(templates, name) ? templates[name] : undefined
-    const excludedKeys = toListOfOneOrMany(getAtPath(entry, ['except']))
-    return isObject(template)
-      ? [omitFields(applyHelmfileInheritance(template, file, depth + 1), excludedKeys)]
-      : []
-  })
-  return [...inheritedTemplates, releaseFields].reduce(mergeTemplateFields, {})
+  return inheritTemplates(release, inheritEntries, templatesByName, 0)
 }
 
-const omitFields = (template: JsonObject, excludedKeys: readonly Json[]): JsonObject =>
-  Object.fromEntries(Object.entries(template).filter(([key]) => !excludedKeys.includes(key)))
-
-function mergeTemplateFields(earlier: JsonObject, later: JsonObject): JsonObject {
-  const merged: Record<string, Json> = { ...later }
-  for (const [key, value] of Object.entries(earlier)) {
-    const laterValue = getAtPath(later, [key])
-    setOwnProperty(merged, key, Array.isArray(value) ? [...asList(value), ...asList(laterValue)] : value)
+/**
+ * @param inheritEntries each is the name of a template, or a map such as
+ *   `{ template: base, except: [labels] }`
+ */
+function inheritTemplates(
+  releaseOrTemplate: JsonObject,
+  inheritEntries: readonly Json[],
+  templatesByName: JsonObject,
+  depth: number,
+): JsonObject {
+  if (inheritEntries.length === 0 || depth === maxDepth) return releaseOrTemplate
+  let inheritedFields: JsonObject = {}
+  for (const entry of inheritEntries) {
+    const template = findTemplate(entry, templatesByName)
+    if (!template) continue
+    const parentEntries = toListOfOneOrMany(template['inherit'])
+    const fullTemplate = inheritTemplates(template, parentEntries, templatesByName, depth + 1)
+    const excludedKeys = toListOfOneOrMany(getAtPath(entry, ['except']))
+    inheritedFields = mergePreferringEarlier(inheritedFields, omitFields(fullTemplate, excludedKeys))
   }
-  return merged
+  return mergePreferringEarlier(inheritedFields, omitFields(releaseOrTemplate, ['inherit']))
+}
+
+function findTemplate(inheritEntry: Json, templatesByName: JsonObject): JsonObject | null {
+  const name = isObject(inheritEntry) ? inheritEntry['template'] : inheritEntry
+  if (typeof name !== 'string' || !Object.hasOwn(templatesByName, name)) return null
+  const template = templatesByName[name]
+  return isObject(template) ? template : null
+}
+
+function omitFields(fields: JsonObject, excludedKeys: readonly Json[]): JsonObject {
+  return Object.fromEntries(Object.entries(fields).filter(([key]) => !excludedKeys.includes(key)))
+}
+
+/** Merges `{ a: 1, b: [1] }` and `{ a: 2, b: [2] }` into `{ a: 1, b: [1, 2] }`. */
+function mergePreferringEarlier(earlierFields: JsonObject, laterFields: JsonObject): JsonObject {
+  const mergedFields: Record<string, Json> = { ...laterFields }
+  for (const [key, earlierValue] of Object.entries(earlierFields)) {
+    const laterItems = asList(getAtPath(laterFields, [key]))
+    const mergedValue = Array.isArray(earlierValue) ? [...asList(earlierValue), ...laterItems] : earlierValue
+    setOwnProperty(mergedFields, key, mergedValue)
+  }
+  return mergedFields
 }

@@ -1,265 +1,203 @@
-import { t } from '../../../i18n/index.ts'
-import { chartMinorsNewestFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
-import { getLatestPatchVersion } from '../../chart/catalog/later-patches.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { compareVersions, parseVersion } from '../../text/go/semver.ts'
-import type { JsonObject } from '../../text/json.ts'
 import { limitMessages, inputLimits } from '../../text/values/limits.ts'
-import { patchValuesText } from '../../text/values/patch-text.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { isSameJson } from '../../text/values/tree.ts'
-import { readValues } from '../../text/values/yaml.ts'
 import { memoizeRecent } from '../../text/keep-last.ts'
-import { extractCurrentOverrides } from './current-values.ts'
+import { findChartVersionInText } from './chart-version-in-text.ts'
+import { type CurrentValues, extractCurrentOverrides, type ImportChartHints } from './current-values.ts'
 import { extractNestedText } from './embedded-text.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairFileForHelm, repairForHelm } from './helm-damage.ts'
+import { repairForHelm } from './helm-damage.ts'
 import { readHelmOutput } from './helm-output.ts'
+import { buildImportedRelease, type RepairedInput, type VclusterInText } from './imported-release.ts'
 import { convertLegacyRelease } from './legacy/convert-release.ts'
-import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
-import { locateValues, createOriginScalarReader } from './locate-values.ts'
-import { parseChartMinor, listFittingMinors } from './minors.ts'
-import { noteUnsupportedChart, noteSource, noteUnknownKeys } from './notes.ts'
-import { noteUncertainBackingStore } from './open-store.ts'
 import { recogniseRelease } from './recognise.ts'
 import { applyDefaultChartVersion } from './release-defaults.ts'
-import { isVclusterChart, type SubchartValues, unwrapSubchart } from './releases.ts'
-import {
-  createImportFailure,
-  type ImportNote,
-  type ImportOptions,
-  type ImportResult,
-  type LegacyDistro,
-  createCautionNote,
-} from './result.ts'
-import { noteTemplateActions } from './template-notes.ts'
+import { type SubchartValues, unwrapSubchart } from './releases.ts'
+import { createImportFailure, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
 import { explainUnrecognisedText } from './unrecognised.ts'
 import { detectValuesFormat } from './values-format.ts'
 
-// The main function of the import. It cleans a pasted text, finds the vCluster release in it, converts its
-// values to overrides in the current format, and collects notes for the user. "Damage" is anything in the
-// text that Helm would reject or misread, such as the traces of copy and paste. `tree` lists the chart
-// versions that have each setting.
+// The main function of the import. It repairs a pasted text, finds the vCluster release in it, and converts
+// its values to overrides in the format since chart 0.20.
 
-const cleanCached = memoizeRecent((text: string, tree: KnownSettingsTree) => cleanPaste(text, tree))
-const repairCached = memoizeRecent((text: string) => repairForHelm(text))
+/** A release of any chart, with the repaired text in which it was found. */
+interface RecognisedText {
+  readonly ok: true
+  readonly input: RepairedInput
+  readonly release: FoundRelease
+}
 
-/** Removes copy-and-paste damage from a text. */
-export const cleanPastedText = async (text: string): Promise<CleanedPaste> =>
-  cleanPaste(text, await loadKnownSettingsTree())
+const cleanPasteCached = memoizeRecent((text: string, knownSettings: KnownSettingsTree) =>
+  cleanPaste(text, knownSettings),
+)
+const repairForHelmCached = memoizeRecent((text: string) => repairForHelm(text))
 
 /**
  * Imports values from any text: a values file, including those before 0.20, a Flux HelmRelease, an Argo CD
  * Application, the output of `helm get`, rendered manifests with the config Secret, that Secret or its
- * content, or a stored Helm release. At most 1 MiB. Loads the facts that it needs and has no other side
- * effects. Notes list what could not be imported.
+ * content, or a stored Helm release. The text may have at most 1 MiB. The only side effect is that chart data
+ * is loaded. The notes of the result list what could not be imported.
  */
-export async function importText(input: string, options: ImportOptions = {}): Promise<ImportResult> {
-  if (input.length > inputLimits.textCharacters)
-    return createImportFailure('unreadable', limitMessages.textCharacters(input))
-  const tree = await loadKnownSettingsTree()
+export async function importText(pastedText: string, options: ImportOptions = {}): Promise<ImportResult> {
+  if (pastedText.length > inputLimits.textCharacters)
+    return createImportFailure('unreadable', limitMessages.textCharacters(pastedText))
+  const knownSettings = await loadKnownSettingsTree()
 
-  // 1. Repair the text.
-  // `cleaned` keeps the line numbers of the input, and `file` is the version to save. A `question` is damage
-  // that only the user can repair.
-  const { text: cleaned, file, damage: removedDamage, question } = cleanCached(input, tree)
-  if (question) return createImportFailure('unreadable', question.message, question.line)
-  const helmOutput = readHelmOutput({ copied: input, cleaned }, tree, options)
-  // Pasted output of Helm is never passed to Helm as a file, so it needs no repair, and command lines in it
-  // do not count as damage.
-  const { text, damage: helmDamage } = helmOutput ? { text: cleaned, damage: [] } : repairCached(cleaned)
-  const pasteDamage = helmOutput?.ok
-    ? removedDamage.filter(({ line }) => isLineInValues(helmOutput, line))
-    : removedDamage
-  const damage = [...pasteDamage, ...helmDamage]
+  const recognisedText = repairAndRecogniseText(pastedText, knownSettings, options)
+  if (!recognisedText.ok) return recognisedText
 
-  // 2. Find the release. If it is a chart that wraps vCluster, take vCluster's values out of it.
-  const result = helmOutput ?? recogniseRelease(text, tree, options)
-  if (!result.ok) return result
-  const recognised = applyDependencyVersion(applyDefaultChartVersion(result), options)
-  const templateNotes = recognised.isValuesFile ? [] : noteTemplateActions(recognised.valuesOrigin)
-  const wrapped = unwrapSubchart(recognised.values, tree, recognised.chart.name)
-  const release = wrapped ? unwrapRelease(recognised, wrapped) : recognised
-  const format = detectValuesFormat(release.values, tree)
-  if (
-    format === 'foreign' &&
-    !options.isKnownToBeVcluster &&
-    !(options.shouldReadLikeHelm && release.isValuesFile)
+  const vcluster = extractVcluster(recognisedText.release, knownSettings, options)
+  const overrides = await convertToOverrides(vcluster, knownSettings, options)
+  if (!overrides.ok) return overrides
+
+  return buildImportedRelease({ input: recognisedText.input, vcluster, overrides, knownSettings, options })
+}
+
+/** Removes the traces of copy and paste from a text, such as prompts, line numbers and curly quotes. */
+export async function cleanPastedText(text: string): Promise<CleanedPaste> {
+  return cleanPaste(text, await loadKnownSettingsTree())
+}
+
+/**
+ * Removes the traces of copy and paste, and then reads the text as terminal output of Helm, or else as a
+ * file.
+ */
+function repairAndRecogniseText(
+  pastedText: string,
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): RecognisedText | ImportFailure {
+  const cleanedPaste = cleanPasteCached(pastedText, knownSettings)
+  const unrepairableProblem = cleanedPaste.question
+  if (unrepairableProblem)
+    return createImportFailure('unreadable', unrepairableProblem.message, unrepairableProblem.line)
+
+  const helmOutputResult = readHelmOutput(
+    { pastedText, repairedYaml: cleanedPaste.text },
+    knownSettings,
+    options,
   )
-    return explainUnrecognisedText([release.document], [release.values])
-
-  // 3. Work out the chart version.
-  // The version in the installer of a wrapper chart is not that of vCluster.
-  const version = wrapped && release.kind !== 'values' ? null : getVclusterChartVersion(release)
-  const minorInText = version === null ? null : findSupportedMinor(version)
-  // Set if the text names only a range, such as `0.19.x`, of a minor version that is not supported.
-  const otherMinor =
-    minorInText === null && parseExactVersion(version) === null ? parseChartMinor(version ?? '') : null
-  const requestedMinor = chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null
-  const chartHints = { requestedMinor, minorInText, distro: options.distro, tree }
-
-  // 4. Convert the values to overrides in the current format.
-  const isFormatAmbiguous = format === 'either' || format === 'empty'
-  const isLegacy =
-    format === 'old' ||
-    (isFormatAmbiguous && ((!wrapped && isLegacyChart(release.chart)) || options.distro !== undefined))
-  const convert =
-    isLegacy && !(options.shouldReadLikeHelm && release.isValuesFile)
-      ? convertLegacyRelease
-      : extractCurrentOverrides
-  const current = await convert(release, chartHints)
-  if (!current.ok) return current
-  const { values, targetMinor, convertedFromDistro } = current
-
-  // 5. Describe the result. `converted` is the distro of the old chart, or null if nothing was converted.
-  const origin = convertedFromDistro === null ? release.valuesOrigin : null
-  return {
-    ok: true,
-    ...buildTitle(release, convertedFromDistro),
-    values,
-    valuesFileText: adaptOriginalText(
-      release.valuesText === text
-        ? { ...release, valuesText: helmDamage.length > 0 ? repairFileForHelm(file) : file }
-        : release,
-      values,
-    ),
-    declaredChart:
-      minorInText === null ? null : { minor: minorInText, versionSource: release.chart.versionSource },
-    targetMinor,
-    compatibleMinors: listFittingMinors(values, tree),
-    release: release.release,
-    exactChartVersion: parseExactVersion(release.chart.version),
-    ...(otherMinor !== null && { unsupportedMinor: otherMinor }),
-    installer: release.installer ?? null,
-    ...(hasUnknownInputs(release) && { hasUnknownInputs: true }),
-    definition: release.definition,
-    ...(wrapped && { wrapperKey: wrapped.path[0] }),
-    file: installerFileKinds.has(release.kind) ? text : null,
-    valuesOrigin: origin,
-    locateValue: locateValues(release.valuesOrigin, convertedFromDistro !== null, release.locateNonYamlValue),
-    findSpelling: createOriginScalarReader(origin),
-    convertedFromDistro,
-    isValuesFile: release.isValuesFile === true && !wrapped,
-    syntaxDefects: release.isValuesFile ? damage : [],
-    notes: [
-      ...damage.map(({ message }) => createCautionNote(message)),
-      ...(pasteDamage.length > 0 ? [createCautionNote(t`This was repaired before the text was read.`)] : []),
-      ...noteSource(
-        recognised,
-        wrapped,
-        minorInText === null && version !== null
-          ? [noteUnsupportedChart(version, convertedFromDistro && targetMinor)]
-          : [],
-      ),
-      ...templateNotes,
-      ...noteUncertainBackingStore([...release.notes, ...templateNotes], values),
-      ...(await noteNewerPatch(minorInText, parseExactVersion(version))),
-      ...current.notes,
-      ...noteUnknownKeys(values, tree, targetMinor),
-    ],
-    // The objects from other files (`around`) that contributed values.
-    usedObjects: (release.valuesSourceObjects ?? []).filter(
-      (object) => options.objectsFromOtherFiles?.includes(object) === true,
-    ),
-    hasValuesFromSecret: (release.valuesSourceObjects ?? []).some(({ kind }) => kind === 'Secret'),
-  }
+  if (helmOutputResult === null) return recogniseFile(cleanedPaste, knownSettings, options)
+  if (!helmOutputResult.ok) return helmOutputResult
+  return { ok: true, input: toTerminalInput(cleanedPaste, helmOutputResult), release: helmOutputResult }
 }
 
-const applyDependencyVersion = (
-  release: FoundRelease,
-  { dependencyVersion: version }: ImportOptions,
-): FoundRelease =>
-  version !== undefined && release.kind === 'values' && release.chart.version === null
-    ? { ...release, chart: { name: null, version, versionSource: 'Chart.yaml' } }
-    : release
-
-/** Checks whether a line number (from 1) is within the part of the text that contains the values. */
-const isLineInValues = ({ valuesOrigin }: FoundRelease, line: number): boolean =>
-  valuesOrigin !== null &&
-  line > valuesOrigin.lineOffset &&
-  line <= valuesOrigin.lineOffset + valuesOrigin.text.split('\n').length
-
-/**
- * The kinds of input that a tool installs from directly. Their text is kept as `file`, so that it can be
- * updated later.
- */
-const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
-
-/**
- * Returns the version without a leading `v` if it is exact, such as `0.36.1`, or null for a range such as
- * `0.36.x`.
- */
-const parseExactVersion = (version: string | null): string | null =>
-  /^v?(\d+\.\d+\.\d+(?:-[\w.]+)?)$/.exec(version ?? '')?.[1] ?? null
-
-/** Version format of the project's releases: `0.37.3`, `0.37.0-rc.1`. */
-const releaseVersionPattern = /^\d+\.\d+\.\d+(?:-[a-z]+\.(?:0|[1-9]\d*))?$/
-
-/** Reports a later patch release than the latest one known here. */
-async function noteNewerPatch(minor: string | null, version: string | null): Promise<readonly ImportNote[]> {
-  const catalog = minor === null ? null : await loadCatalog(minor)
-  if (!catalog || version === null || !releaseVersionPattern.test(version)) return []
-  const chartVersion = getLatestPatchVersion(catalog)
-  if (compareVersions(parseVersion(chartVersion), parseVersion(version)) >= 0) return []
-  const message = t`Chart ${version} is newer than ${chartVersion}, the latest known here: its changes are not checked.`
-  return [createCautionNote(message)]
+/** Repairs the YAML that Helm would reject, and finds the release in the result. */
+function recogniseFile(
+  cleanedPaste: CleanedPaste,
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): RecognisedText | ImportFailure {
+  const { text, problems: helmYamlProblems } = repairForHelmCached(cleanedPaste.text)
+  const result = recogniseRelease(text, knownSettings, options)
+  if (!result.ok) return result
+  const input = { text, textToSave: cleanedPaste.file, pasteProblems: cleanedPaste.damage, helmYamlProblems }
+  return { ok: true, input, release: result }
 }
 
-/** Replaces the values of a wrapper chart with those of vCluster in it. */
-function unwrapRelease(release: FoundRelease, { values, path }: SubchartValues): FoundRelease {
-  const { valuesOrigin, valuesText, locateNonYamlValue } = release
+/**
+ * Terminal output is never passed to Helm as a file, so its YAML needs no repair for Helm. Lines outside of
+ * the values, such as commands, do not count as problems.
+ */
+function toTerminalInput(cleanedPaste: CleanedPaste, release: FoundRelease): RepairedInput {
+  const pasteProblems = cleanedPaste.damage.filter(({ line }) => isLineInValues(release, line))
+  return { text: cleanedPaste.text, textToSave: cleanedPaste.file, pasteProblems, helmYamlProblems: [] }
+}
+
+function isLineInValues({ valuesOrigin }: FoundRelease, lineNumber: number): boolean {
+  if (valuesOrigin === null) return false
+  const linesBeforeValues = valuesOrigin.lineOffset
+  if (lineNumber <= linesBeforeValues) return false
+  const valuesLineCount = valuesOrigin.text.split('\n').length
+  return lineNumber <= linesBeforeValues + valuesLineCount
+}
+
+/**
+ * Works out vCluster's values and chart version. The found release may be that of a wrapper chart, which has
+ * vCluster as a dependency.
+ */
+function extractVcluster(
+  foundRelease: FoundRelease,
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): VclusterInText {
+  const outerRelease = applyDependencyVersion(applyDefaultChartVersion(foundRelease), options)
+  const subchart = unwrapSubchart(outerRelease.values, knownSettings, outerRelease.chart.name)
+  const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
+  return { outerRelease, subchart, release, chartVersion: findChartVersionInText(release, subchart) }
+}
+
+/**
+ * Gives a values file without a version the one from the `Chart.yaml` beside it, if the caller has passed
+ * that.
+ */
+function applyDependencyVersion(release: FoundRelease, { dependencyVersion }: ImportOptions): FoundRelease {
+  const isValuesWithoutVersion = release.kind === 'values' && release.chart.version === null
+  if (dependencyVersion === undefined || !isValuesWithoutVersion) return release
+  return { ...release, chart: { name: null, version: dependencyVersion, versionSource: 'Chart.yaml' } }
+}
+
+/**
+ * Replaces the values of a wrapper chart with those of vCluster in it, and makes all paths relative to them.
+ */
+function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues): FoundRelease {
+  const { valuesOrigin, valuesText, locateNonYamlValue } = wrapperRelease
+  const subchartPath = subchart.path
   return {
-    ...release,
-    values,
-    valuesText: valuesText === null ? null : extractNestedText(valuesText, path),
-    valuesOrigin: valuesOrigin && { ...valuesOrigin, valuesPath: [...valuesOrigin.valuesPath, ...path] },
-    locateNonYamlValue(innerPath) {
-      const place = locateNonYamlValue?.([...path, ...innerPath])
-      return place && place.depth > path.length ? { ...place, depth: place.depth - path.length } : null
+    ...wrapperRelease,
+    values: subchart.values,
+    valuesText: valuesText === null ? null : extractNestedText(valuesText, subchartPath),
+    valuesOrigin: valuesOrigin && {
+      ...valuesOrigin,
+      valuesPath: [...valuesOrigin.valuesPath, ...subchartPath],
+    },
+    locateNonYamlValue(path) {
+      const span = locateNonYamlValue?.([...subchartPath, ...path])
+      if (!span) return null
+      const keysFoundInSubchart = span.depth - subchartPath.length
+      return keysFoundInSubchart > 0 ? { ...span, depth: keysFoundInSubchart } : null
     },
   }
 }
 
-/** Returns the version of the vCluster chart in the text, or null if the version is that of another chart. */
-const getVclusterChartVersion = ({ chart }: FoundRelease): string | null =>
-  chart.name === null || isVclusterChart(chart.name) || isPlaceholder(chart.name) ? chart.version : null
+/**
+ * Converts values from before 0.20, or removes the chart defaults from later ones. Fails if the values are
+ * not for vCluster.
+ */
+async function convertToOverrides(
+  vcluster: VclusterInText,
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): Promise<CurrentValues | ImportFailure> {
+  const { release } = vcluster
+  const chartHints: ImportChartHints = {
+    requestedMinor: chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null,
+    minorInText: vcluster.chartVersion.supportedMinor,
+    distro: options.distro,
+    tree: knownSettings,
+  }
+  // Helm neither converts a values file nor asks which chart it was written for.
+  const shouldTakeValuesUnchecked = options.shouldReadLikeHelm && release.isValuesFile
+  if (shouldTakeValuesUnchecked) return extractCurrentOverrides(release, chartHints)
 
-function findSupportedMinor(version: string): string | null {
-  const versionMinor = parseChartMinor(version)
-  return chartMinorsNewestFirst.find((minor) => minor === versionMinor) ?? null
-}
+  const format = detectValuesFormat(release.values, knownSettings)
+  const hasNoVclusterSetting = format === 'foreign'
+  if (hasNoVclusterSetting && !options.isKnownToBeVcluster)
+    return explainUnrecognisedText([release.document], [release.values])
 
-function buildTitle(
-  { kind, title }: FoundRelease,
-  converted: LegacyDistro | null,
-): Pick<FoundRelease, 'kind' | 'title'> {
-  if (converted === null) return { kind, title }
-  if (kind === 'values')
-    return { kind: 'legacy-values', title: t`Values file of the ${converted} chart before 0.20` }
-  return { kind, title: t`${title}, with values of the ${converted} chart before 0.20` }
-}
-
-/** Returns the original text adapted to the imported values, or null if it cannot represent them. */
-function adaptOriginalText(
-  { valuesText: text, includesChartDefaults, values: originalValues }: FoundRelease,
-  values: JsonObject,
-): string | null {
-  if (text === null || includesChartDefaults || text.trim() === 'null' || originalValues !== values)
-    return null
-  const patched = patchValuesText(text, values)
-  const reparsed = readValues(patched)
-  return reparsed.ok && isSameJson(reparsed.values, values) ? patched : null
+  const isValidInBothFormats = format === 'either' || format === 'empty'
+  const isLegacyFormat = isValidInBothFormats ? isMeantForLegacyChart(vcluster, options) : format === 'old'
+  return isLegacyFormat
+    ? convertLegacyRelease(release, chartHints)
+    : extractCurrentOverrides(release, chartHints)
 }
 
 /**
- * Checks whether another program may change the values before Helm gets them: Helmfile or a similar tool, a
- * script, or a tool that fills in placeholders.
+ * Checks whether the text names a chart before 0.20, or the caller names the distribution of such a chart.
  */
-function hasUnknownInputs({ installer, kind, hasOtherOptions = false, values }: FoundRelease): boolean {
-  if (installer) return false
-  return (
-    kind === 'helm-chart' || hasOtherOptions || (kind === 'values' && findPlaceholderPaths(values).length > 0)
-  )
+function isMeantForLegacyChart({ release, subchart }: VclusterInText, options: ImportOptions): boolean {
+  const hasLegacyChartInText = !subchart && isLegacyChart(release.chart)
+  return hasLegacyChartInText || options.distro !== undefined
 }

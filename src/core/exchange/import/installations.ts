@@ -8,48 +8,57 @@ import { findCommandReleases } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
 
+// Finds the places in a file of a repository that install vCluster, so that their values files can be checked
+// and upgraded.
+
 /** A release of vCluster, with the files that it takes values from. */
 export type Installation = FoundRelease & { readonly unmergedInputs: ReleaseInputs }
 
-const hasSources = (release: FoundRelease): release is Installation => release.unmergedInputs !== undefined
+type FileOptions = TerraformOptions & { readonly path: string }
 
-const isVclusterRelease = ({ chart, kind }: FoundRelease): boolean =>
-  kind === 'command' || isVclusterChart(chart.name ?? '')
+const terraformFilePattern = /\.(?:tf|hcl)$/
+const yamlFilePattern = /\.ya?ml$/
+const helmfileReleasesKeyPattern = /^releases:/m
 
 /**
  * Finds the vCluster releases that a script, Makefile, workflow, Helmfile, or Terraform or Terragrunt file
  * installs.
  */
-export function findInstallationsInFile(
-  text: string,
-  options: TerraformOptions & { readonly path: string },
-): readonly Installation[] {
+export function findInstallationsInFile(text: string, options: FileOptions): readonly Installation[] {
   if (text.length > inputLimits.textCharacters) return []
-  return findAllReleases(text, options)
-    .filter(isVclusterRelease)
-    .map(applyDefaultChartVersion)
-    .map(applyArchiveVersion)
-    .filter(hasSources)
+  const vclusterReleases = findReleasesOfAnyChart(text, options).filter(isVclusterRelease)
+  // Without an explicit version, it may come from a default, or from a name such as `vcluster-0.36.1.tgz`.
+  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(applyArchiveVersion)
+  return versionedReleases.filter(hasUnmergedInputs)
 }
 
-function findAllReleases(
-  text: string,
-  options: TerraformOptions & { readonly path: string },
-): readonly FoundRelease[] {
-  if (/\.(?:tf|hcl)$/.test(options.path)) return findTerraformInstallations(text, options)
-  if (/^releases:/m.test(text)) return findHelmfileInstallations(text)
-  const isYaml = /\.ya?ml$/.test(options.path)
+function findReleasesOfAnyChart(text: string, options: FileOptions): readonly FoundRelease[] {
+  if (terraformFilePattern.test(options.path)) return findTerraformReleases(text, options)
+  if (helmfileReleasesKeyPattern.test(text)) return findHelmfileReleases(text)
+  const isYaml = yamlFilePattern.test(options.path)
   return unrollLoops(text).flatMap((script) => findCommandReleases(script, isYaml))
 }
 
-function findTerraformInstallations(text: string, options: TerraformOptions): readonly FoundRelease[] {
+function findTerraformReleases(text: string, options: TerraformOptions): readonly FoundRelease[] {
   const result = readTerraform(text, { ...options, expandsLoops: true })
   return result.ok ? result.releases : []
 }
 
-function findHelmfileInstallations(text: string): readonly FoundRelease[] {
+function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
-  const results = parsedDocuments.flatMap((document) => findReleasesInDocument(document, []))
+  const referableObjects = [] as const
+  const releasesOrFailures = parsedDocuments.flatMap((document) =>
+    findReleasesInDocument(document, referableObjects),
+  )
   // A failure is reported when the file is imported by itself.
-  return results.every((result) => result.ok) ? results : []
+  return releasesOrFailures.every((result) => result.ok) ? releasesOrFailures : []
+}
+
+function isVclusterRelease({ chart, kind }: FoundRelease): boolean {
+  // The parser of commands has already dropped those for other charts.
+  return kind === 'command' || isVclusterChart(chart.name ?? '')
+}
+
+function hasUnmergedInputs(release: FoundRelease): release is Installation {
+  return release.unmergedInputs !== undefined
 }

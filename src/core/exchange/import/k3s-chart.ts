@@ -5,7 +5,7 @@ import { getAtPath, read } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import { mergeReferencedValues } from './references.ts'
+import { mergeReferencedValues, type ReferencedValues } from './references.ts'
 import type { ImportNote } from './result.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
@@ -39,23 +39,23 @@ const readNamespace = (object: JsonObject): string | null =>
  * k3s-io/helm-controller, pkg/controllers/chart; harvester/harvester,
  * pkg/apis/harvesterhci.io/v1beta1/addon.go.
  */
-export const k3sHelmChartReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object } = placedObject
+export const k3sHelmChartReader: ReleaseReader = (objectInDocument, allObjects) => {
+  const { object } = objectInDocument
   const isAddon = isHarvesterAddon(object)
   if (!isAddon && !isHelmChart(object)) return null
   const specValues = isAddon ? readSpecValues(object, allObjects) : readValuesWithConfig(object, allObjects)
-  if ('problem' in specValues) return createUnreadableObjectFailure(placedObject, specValues.problem)
+  if ('problem' in specValues) return createUnreadableObjectFailure(objectInDocument, specValues.problem)
   const name = readName(object)
   const namespace = readNonEmptyText(object, ['spec', 'targetNamespace']) ?? readNamespace(object)
-  const kind = readNonEmptyText(object, ['kind']) ?? ''
-  return buildRelease(placedObject, {
+  const objectKind = readNonEmptyText(object, ['kind']) ?? ''
+  return buildRelease(objectInDocument, {
     layers: { ...specValues.layers, setOptions: readSetOptions(object) },
     kind: 'helm-chart',
     title: `${isAddon ? 'Harvester Addon' : 'HelmChart'} ${name ?? ''}`.trim(),
     chart: {
       name: readNonEmptyText(object, ['spec', 'chart']),
       version: readNonEmptyText(object, ['spec', 'version']),
-      versionSource: t`spec.version of the ${kind}`,
+      versionSource: t`spec.version of the ${objectKind}`,
     },
     release: toNameAndNamespace(name, namespace),
     notes: specValues.notes,
@@ -64,17 +64,17 @@ export const k3sHelmChartReader: ReleaseReader = (placedObject, allObjects) => {
 }
 
 /** Reads a HelmChartConfig whose HelmChart is not in the text. Otherwise it is read with that HelmChart. */
-export const k3sHelmChartConfigReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object: config } = placedObject
-  if (!isHelmChartConfig(config)) return null
+export const k3sHelmChartConfigReader: ReleaseReader = (objectInDocument, allObjects) => {
+  const { object: helmChartConfig } = objectInDocument
+  if (!isHelmChartConfig(helmChartConfig)) return null
   const hasHelmChart = allObjects.some(
-    (object) => object['kind'] === 'HelmChart' && findChartConfig(object, allObjects) === config,
+    (object) => object['kind'] === 'HelmChart' && findChartConfig(object, allObjects) === helmChartConfig,
   )
   if (hasHelmChart) return null
-  const specValues = readSpecValues(config, allObjects)
-  if ('problem' in specValues) return createUnreadableObjectFailure(placedObject, specValues.problem)
-  const name = readName(config)
-  return buildRelease(placedObject, {
+  const specValues = readSpecValues(helmChartConfig, allObjects)
+  if ('problem' in specValues) return createUnreadableObjectFailure(objectInDocument, specValues.problem)
+  const name = readName(helmChartConfig)
+  return buildRelease(objectInDocument, {
     layers: specValues.layers,
     kind: 'helm-chart',
     title: `HelmChartConfig ${name ?? ''}`.trim(),
@@ -96,7 +96,7 @@ const findChartConfig = (helmChart: JsonObject, allObjects: readonly JsonObject[
 /** The values that the `spec` of an object defines. */
 interface SpecValues {
   readonly layers: ValueLayers
-  /** The result of merging the layers. */
+  /** The result of merging the layers. A HelmChartConfig overrides its HelmChart with this, as one layer. */
   readonly mergedValues: JsonObject
   readonly notes: readonly ImportNote[]
   /** The Secrets and the HelmChartConfig from which values were taken. */
@@ -107,17 +107,17 @@ type SpecResult = SpecValues | { readonly problem: string }
 
 /** Reads the values of a HelmChart, overridden by those of its HelmChartConfig if it has one. */
 function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonObject[]): SpecResult {
-  const chartValues = readSpecValues(helmChart, allObjects)
-  const config = findChartConfig(helmChart, allObjects)
-  if ('problem' in chartValues || !config) return chartValues
-  const configValues = readSpecValues(config, allObjects)
-  if ('problem' in configValues) return configValues
-  const overridingValues = mergeValues(chartValues.layers.overridingValues ?? {}, configValues.mergedValues)
+  const helmChartSpec = readSpecValues(helmChart, allObjects)
+  const helmChartConfig = findChartConfig(helmChart, allObjects)
+  if ('problem' in helmChartSpec || !helmChartConfig) return helmChartSpec
+  const configSpec = readSpecValues(helmChartConfig, allObjects)
+  if ('problem' in configSpec) return configSpec
+  const overridingValues = mergeValues(helmChartSpec.layers.overridingValues ?? {}, configSpec.mergedValues)
   return {
-    layers: { ...chartValues.layers, overridingValues },
-    mergedValues: mergeValues(chartValues.mergedValues, configValues.mergedValues),
-    notes: [...chartValues.notes, ...configValues.notes],
-    usedObjects: [...chartValues.usedObjects, ...configValues.usedObjects, config],
+    layers: { ...helmChartSpec.layers, overridingValues },
+    mergedValues: mergeValues(helmChartSpec.mergedValues, configSpec.mergedValues),
+    notes: [...helmChartSpec.notes, ...configSpec.notes],
+    usedObjects: [...helmChartSpec.usedObjects, ...configSpec.usedObjects, helmChartConfig],
   }
 }
 
@@ -126,36 +126,42 @@ function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonOb
  * `valuesContent`, the map `values`, and the references in `valuesSecrets`.
  */
 function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): SpecResult {
-  const contentText = readNonEmptyText(object, ['spec', 'valuesContent'])
+  const contentPath = ['spec', 'valuesContent']
+  const contentText = readNonEmptyText(object, contentPath)
   const parsedContent = contentText === null ? null : readTemplatedValues(contentText)
   if (parsedContent?.ok === false)
-    return { problem: t`The text in ${'spec.valuesContent'}: ${getYamlErrorReason(parsedContent)}` }
+    return { problem: t`The text in ${contentPath.join('.')}: ${getYamlErrorReason(parsedContent)}` }
   const contentValues = parsedContent?.values ?? {}
-  const secretsPath = ['spec', 'valuesSecrets']
-  const {
-    values: secretValues,
-    notes,
-    usedObjects,
-  } = mergeReferencedValues(read.list(object, secretsPath), secretsPath, readNamespace(object), allObjects)
-  const valuesMap = getAtPath(object, ['spec', 'values'])
+  const { values: secretValues, notes, usedObjects } = readValuesSecrets(object, allObjects)
+
+  // The main layer is named by its path, so that findings can point to its lines.
+  const valuesMapPath = ['spec', 'values']
+  const valuesMap = getAtPath(object, valuesMapPath)
   if (isObject(valuesMap))
     return {
       layers: {
         baseValues: contentValues,
-        mainValuesSource: { path: ['spec', 'values'] },
+        mainValuesSource: { path: valuesMapPath },
         overridingValues: secretValues,
       },
       mergedValues: mergeValues(mergeValues(contentValues, valuesMap), secretValues),
       notes,
       usedObjects,
     }
-  const mainField = contentText === null ? 'values' : 'valuesContent'
+  // Without `valuesContent`, the field `values` is read even though it is no map: it may be a string, or a
+  // list that must be reported.
+  const mainValuesPath = contentText === null ? valuesMapPath : contentPath
   return {
-    layers: { mainValuesSource: { path: ['spec', mainField] }, overridingValues: secretValues },
+    layers: { mainValuesSource: { path: mainValuesPath }, overridingValues: secretValues },
     mergedValues: mergeValues(contentValues, secretValues),
     notes,
     usedObjects,
   }
+}
+
+function readValuesSecrets(object: JsonObject, allObjects: readonly JsonObject[]): ReferencedValues {
+  const secretsPath = ['spec', 'valuesSecrets']
+  return mergeReferencedValues(read.list(object, secretsPath), secretsPath, readNamespace(object), allObjects)
 }
 
 function readSetOptions(object: JsonObject): readonly SetOption[] {
@@ -166,7 +172,8 @@ function readSetOptions(object: JsonObject): readonly SetOption[] {
 /** The controller passes strings with `--set-string`, except for `true`, `false` and `null`. */
 function toSetOption(name: string, value: Json): SetOption {
   if (typeof value !== 'string' || /^(?:true|false|null)$/i.test(value)) return buildSetOption(name, value)
-  return buildSetOption(name, escapeCommas(value), 'string')
+  const setOptionKind = 'string'
+  return buildSetOption(name, escapeCommas(value), setOptionKind)
 }
 
 /** Escapes each comma that is not escaped yet, which is one after an even number of backslashes. */

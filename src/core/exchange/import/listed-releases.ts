@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject } from '../../text/json.ts'
+import { isObject, type JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import {
@@ -9,43 +9,56 @@ import {
   explainMissingHelmValues,
 } from './helm-facts.ts'
 import { createMissingValuesNote } from './result.ts'
-import { buildRelease, type ReleaseReader } from './value-layers.ts'
+import { buildRelease, type ReleaseReader, type ValueLayers } from './value-layers.ts'
 
-// Reads releases from the records that Helm prints with `-o json` or `-o yaml`. Each reader returns null for
-// any other object.
+// Reads releases from what `helm list` and `helm status` print with `-o json` or `-o yaml`. Each reader
+// returns null for any other object.
 
-/** Reads a vCluster release from a record of `helm list`. That has no values, so a note asks for them. */
-export const helmListReader: ReleaseReader = (placedObject) => {
-  const { object: record } = placedObject
-  // A record of `helm get metadata` looks alike, but has a field `version`. In `helm list`, the version is
-  // part of the chart's name.
-  const isListRecord = readNonEmptyText(record, ['revision']) !== null && !('version' in record)
-  if (!isListRecord) return null
-  const releaseFacts = parseHelmRecord(record) ?? {}
-  const { name: releaseName, namespace = null, chart: chartName, version = null } = releaseFacts
-  if (!releaseName || version === null || !chartName?.startsWith('vcluster')) return null
-  return buildRelease(placedObject, {
-    layers: { mainValuesSource: { decodedValues: {} } },
+const layersWithoutValues: ValueLayers = { mainValuesSource: { decodedValues: {} } }
+
+/**
+ * Reads an item of `helm list`, such as `{ name: a, revision: "3", chart: vcluster-0.35.1, … }`. It has no
+ * values, so a note asks for them.
+ */
+export const helmListReader: ReleaseReader = (objectInDocument) => {
+  if (!isHelmListItem(objectInDocument.object)) return null
+  // The facts have the chart's name and its version in separate fields.
+  const facts = parseHelmRecord(objectInDocument.object)
+  if (!facts?.name || facts.version === undefined || !facts.chart?.startsWith('vcluster')) return null
+
+  const missingValuesNote = createMissingValuesNote(explainMissingHelmValues(facts))
+  return buildRelease(objectInDocument, {
+    layers: layersWithoutValues,
     kind: 'helm-output',
-    title: t`Release ${releaseName} of the chart ${chartName}`,
-    chart: { name: chartName, version, versionSource: t`the chart of the release` },
-    release: toNameAndNamespace(releaseName, namespace),
+    title: t`Release ${facts.name} of the chart ${facts.chart}`,
+    chart: { name: facts.chart, version: facts.version, versionSource: t`the chart of the release` },
+    release: toNameAndNamespace(facts.name, facts.namespace ?? null),
     installer: { tool: 'helm' },
-    notes: [createMissingValuesNote(explainMissingHelmValues(releaseFacts)), ...noteHelmStatus(releaseFacts)],
+    notes: [missingValuesNote, ...noteHelmStatus(facts)],
   })
 }
 
-/** Reads a release from a record of `helm status` or `helm install`, which has the values in `config`. */
-export const helmStatusReader: ReleaseReader = (placedObject) => {
-  const { object: record } = placedObject
-  const isStatusRecord =
-    readNonEmptyText(record, ['info', 'status']) !== null && isObject(getAtPath(record, ['config']))
-  if (!isStatusRecord) return null
-  return buildRelease(placedObject, {
-    ...describeHelmRecord(record),
-    layers: { mainValuesSource: { path: ['config'] } },
+/**
+ * The output of `helm get metadata` has a `revision` too, but unlike `helm list`, it has a field `version`.
+ */
+function isHelmListItem(object: JsonObject): boolean {
+  const hasRevision = readNonEmptyText(object, ['revision']) !== null
+  return hasRevision && !('version' in object)
+}
+
+/** Reads the output of `helm status` or `helm install`, which has the values in the field `config`. */
+export const helmStatusReader: ReleaseReader = (objectInDocument) => {
+  const output = objectInDocument.object
+  const valuesPath = ['config']
+  const hasStatus = readNonEmptyText(output, ['info', 'status']) !== null
+  if (!hasStatus || !isObject(getAtPath(output, valuesPath))) return null
+
+  const facts = parseHelmRecord(output) ?? {}
+  return buildRelease(objectInDocument, {
+    ...describeHelmRecord(output),
+    layers: { mainValuesSource: { path: valuesPath } },
     kind: 'helm-output',
-    title: t`Helm release ${readNonEmptyText(record, ['name']) ?? ''}`,
-    notes: noteHelmStatus(parseHelmRecord(record) ?? {}),
+    title: t`Helm release ${readNonEmptyText(output, ['name']) ?? ''}`,
+    notes: noteHelmStatus(facts),
   })
 }

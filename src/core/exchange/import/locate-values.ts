@@ -5,67 +5,87 @@ import type { TextOrigin } from './embedded-text.ts'
 import { legacyKeyRenames } from './legacy/legacy-format.ts'
 
 // Finds the line and column of an imported setting in the text that the user pasted, so that findings can
-// point to it. A `Locator` returns the place of a path, and as `depth` the number of its keys that it found.
-// The `origin` is a YAML text with the values at the path `at`, and its offset in the pasted text.
+// point to it. If a path is not in the text, a locator returns the span of its nearest ancestor, with the
+// number of keys that it found.
 
-/**
- * Returns a function that finds a path of the imported values in the original text. The text is parsed on
- * first use.
- * @param isLegacy whether the text uses the names from before 0.20
- * @param fallbackLocator finds the values that are not written as YAML
- */
-export function locateValues(
-  origin: TextOrigin | null,
-  isLegacy: boolean,
-  fallbackLocator?: Locator,
-): Locator {
-  let yamlLocator: Locator | null = null
-  const find: Locator = (path) => {
-    yamlLocator ??= origin && createOriginLocator(origin)
-    const [yamlPlace, fallbackPlace] = [yamlLocator?.(path) ?? null, fallbackLocator?.(path)]
-    return fallbackPlace && fallbackPlace.depth >= (yamlPlace?.depth ?? 0) ? fallbackPlace : yamlPlace
-  }
-  return isLegacy ? createLegacyLocator(find) : find
+interface LocatorOptions {
+  /** Whether the text uses the names of settings from before 0.20. */
+  readonly usesLegacyNames: boolean
+  /** Finds the values that are not written as YAML, such as those in Terraform's `set` blocks. */
+  readonly nonYamlLocator?: Locator | undefined
 }
 
 /**
- * Creates a locator for values that are embedded in a larger text. If a path is missing, it finds the nearest
- * ancestor.
+ * Returns a function that finds a path of the imported values in the pasted text. The YAML is parsed on first
+ * use.
+ * @param embeddedYaml the YAML that contains the values, with its position in the pasted text
  */
-function createOriginLocator({ text, valuesPath, lineOffset, columnOffset }: TextOrigin): Locator {
-  const find = createYamlLocator(text)
+export function locateValues(
+  embeddedYaml: TextOrigin | null,
+  { usesLegacyNames, nonYamlLocator }: LocatorOptions,
+): Locator {
+  let yamlLocator: Locator | null = null
+  const locateInText: Locator = (path) => {
+    if (embeddedYaml) yamlLocator ??= createEmbeddedYamlLocator(embeddedYaml)
+    const yamlSpan = yamlLocator?.(path) ?? null
+    const nonYamlSpan = nonYamlLocator?.(path)
+    if (!nonYamlSpan) return yamlSpan
+    // The YAML only wins if it has more keys of the path.
+    return yamlSpan && yamlSpan.depth > nonYamlSpan.depth ? yamlSpan : nonYamlSpan
+  }
+  return usesLegacyNames ? createLegacyLocator(locateInText) : locateInText
+}
+
+/**
+ * Creates a locator that takes paths within the values, and returns positions within the whole pasted text.
+ */
+function createEmbeddedYamlLocator({ text, valuesPath, lineOffset, columnOffset }: TextOrigin): Locator {
+  const locateInYaml = createYamlLocator(text)
   return (path) => {
-    const place = find([...valuesPath, ...path])
-    if (!place || place.depth <= valuesPath.length) return null
-    const { startLine, startColumn, endLine, endColumn, depth } = place
+    const span = locateInYaml([...valuesPath, ...path])
+    if (!span) return null
+    const keysFoundInValues = span.depth - valuesPath.length
+    if (keysFoundInValues <= 0) return null
     return {
-      startLine: startLine + lineOffset,
-      startColumn: startColumn + columnOffset,
-      endLine: endLine + lineOffset,
-      endColumn: endColumn + columnOffset,
-      depth: depth - valuesPath.length,
+      startLine: span.startLine + lineOffset,
+      startColumn: span.startColumn + columnOffset,
+      endLine: span.endLine + lineOffset,
+      endColumn: span.endColumn + columnOffset,
+      depth: keysFoundInValues,
     }
   }
 }
 
-/** Wraps a locator so that it translates each path to its name before 0.20. */
-function createLegacyLocator(find: Locator): Locator {
-  return (path) => {
-    const dottedPath = path.join('.')
-    const renames = legacyKeyRenames.filter(({ to }) => dottedPath === to || dottedPath.startsWith(`${to}.`))
-    const [nearest] = renames.toSorted((a, b) => b.to.length - a.to.length)
-    const legacyPath: Path = nearest
-      ? `${nearest.from}${dottedPath.slice(nearest.to.length)}`.split('.')
-      : path
-    const place = find(legacyPath)
-    // The old path has other keys, so a partial match says nothing about the current path.
-    return place && { ...place, depth: place.depth === legacyPath.length ? path.length : 0 }
+/** Creates a locator that takes current paths, and looks for them under their names before 0.20. */
+function createLegacyLocator(locateInText: Locator): Locator {
+  return (currentPath) => {
+    const legacyPath = toLegacyPath(currentPath)
+    const span = locateInText(legacyPath)
+    if (!span) return null
+    // The keys of the two paths do not correspond one by one, so either all keys count as found, or none.
+    const isWholePathFound = span.depth === legacyPath.length
+    return { ...span, depth: isWholePathFound ? currentPath.length : 0 }
   }
 }
 
-/** Returns a function that looks up how an unquoted value is spelled in the original text. */
-export function createOriginScalarReader(origin: TextOrigin | null): WrittenScalar {
-  if (!origin) return () => null
-  const find = createWrittenScalarFinder(origin.text)
-  return (path, value) => find([...origin.valuesPath, ...path], value)
+/** Undoes the rename that covers the longest start of a path. Without one, the path stays the same. */
+function toLegacyPath(currentPath: Path): Path {
+  const dottedPath = currentPath.join('.')
+  const matchingRenames = legacyKeyRenames.filter(
+    ({ to }) => dottedPath === to || dottedPath.startsWith(`${to}.`),
+  )
+  const [longestRename] = matchingRenames.toSorted((a, b) => b.to.length - a.to.length)
+  if (!longestRename) return currentPath
+  const unchangedSuffix = dottedPath.slice(longestRename.to.length)
+  return `${longestRename.from}${unchangedSuffix}`.split('.')
+}
+
+/**
+ * Returns a function that looks up how an unquoted value is spelled in the text, such as `1.10` for the
+ * number 1.1.
+ */
+export function createOriginScalarReader(embeddedYaml: TextOrigin | null): WrittenScalar {
+  if (!embeddedYaml) return () => null
+  const findSpelling = createWrittenScalarFinder(embeddedYaml.text)
+  return (path, value) => findSpelling([...embeddedYaml.valuesPath, ...path], value)
 }

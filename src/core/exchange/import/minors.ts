@@ -8,99 +8,138 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ImportedRelease } from './result.ts'
 
-// Works out which minor versions of the chart (such as 0.36) fit a set of values. `Lifetimes` is a tree of
-// all settings with the first and last minor version that has each (`last` is null if it still exists).
+// Works out which minor versions of the chart (such as 0.36) accept a set of values. It uses the tree of
+// known settings, in which each node has the first and the last minor version with that setting.
+
+/** A setting that the schema of some charts still lists, although their templates reject it. */
+interface RejectedSetting {
+  readonly dottedPath: string
+  readonly firstMinor: string
+  /** Null if the latest chart still rejects it. */
+  readonly lastMinor: string | null
+}
+
+/** Source: chart/templates/_validate.tpl of these versions. */
+const rejectedSettings: readonly RejectedSetting[] = [
+  { dottedPath: 'deploy.volumeSnapshotController', firstMinor: '0.36', lastMinor: null },
+  { dottedPath: 'sync.toHost.volumeSnapshots', firstMinor: '0.36', lastMinor: '0.36' },
+  { dottedPath: 'sync.toHost.volumeSnapshotContents', firstMinor: '0.36', lastMinor: '0.36' },
+  { dottedPath: 'sync.fromHost.volumeSnapshotClasses', firstMinor: '0.36', lastMinor: '0.36' },
+  { dottedPath: 'rbac.enableVolumeSnapshotRules', firstMinor: '0.36', lastMinor: '0.36' },
+]
+
+/**
+ * Matches an optional prefix such as `~` or `v`, two numbers without leading zeros, and an optional patch
+ * such as `.x` or `.1-rc.2`.
+ */
+const singleMinorVersionPattern =
+  /^[~^=v\s]*(?<major>0|[1-9]\d{0,3})\.(?<minor>0|[1-9]\d{0,3})(?:\.(?:[xX*]|\d+(?:[-+].*)?))?$/
+
+/** The result is cached, because it is needed for every key of every file. */
+const listMinorsWithoutSetting = memoizePerObject((setting: KnownSettingsTree) =>
+  chartMinorsNewestStableFirst.filter((minor) => !existsInMinor(setting, minor)),
+)
+
+/** Lists the minor versions that accept every key of the values, newest first and release candidates last. */
+export function listFittingMinors(values: JsonObject, knownSettings: KnownSettingsTree): readonly string[] {
+  let minors = chartMinorsNewestStableFirst.filter((minor) => countRejectedSettings(values, minor) === 0)
+  for (const { node: setting } of walkSettingKeys(values, knownSettings)) {
+    // A key that is unknown to all versions, such as a typo, leaves none.
+    if (!setting) return []
+    const lackingMinors = listMinorsWithoutSetting(setting)
+    if (lackingMinors.length > 0) minors = minors.filter((minor) => !lackingMinors.includes(minor))
+  }
+  return minors
+}
+
+/**
+ * Returns the minor version that lacks or rejects the fewest keys of the values; in a tie, the newest stable
+ * one. Keys that no version has are ignored.
+ */
+export function findNewestFittingMinor(values: JsonObject, knownSettings: KnownSettingsTree): string {
+  let bestMinor = ''
+  let fewestKeys = Infinity
+  for (const [minor, keyCount] of countUnacceptedKeysByMinor(values, knownSettings)) {
+    if (keyCount < fewestKeys) {
+      bestMinor = minor
+      fewestKeys = keyCount
+    }
+  }
+  return bestMinor
+}
+
+/** The map has an entry for each minor version, newest first and release candidates last. */
+function countUnacceptedKeysByMinor(
+  values: JsonObject,
+  knownSettings: KnownSettingsTree,
+): ReadonlyMap<string, number> {
+  const keyCountsByMinor = new Map<string, number>()
+  for (const minor of chartMinorsNewestStableFirst) {
+    keyCountsByMinor.set(minor, countRejectedSettings(values, minor))
+  }
+  for (const { node: setting } of walkSettingKeys(values, knownSettings)) {
+    if (!setting) continue
+    for (const minor of listMinorsWithoutSetting(setting)) {
+      keyCountsByMinor.set(minor, (keyCountsByMinor.get(minor) ?? 0) + 1)
+    }
+  }
+  return keyCountsByMinor
+}
+
+/**
+ * Computes the two fields of an imported release that must be updated when its values change, as after
+ * merging several files.
+ */
+export async function findFittingCharts(
+  values: JsonObject,
+): Promise<Pick<ImportedRelease, 'targetMinor' | 'compatibleMinors'>> {
+  const knownSettings = await loadKnownSettingsTree()
+  return {
+    targetMinor: findNewestFittingMinor(values, knownSettings),
+    compatibleMinors: listFittingMinors(values, knownSettings),
+  }
+}
+
+function countRejectedSettings(values: JsonObject, minor: string): number {
+  const usedSettings = rejectedSettings.filter(({ dottedPath, firstMinor, lastMinor }) => {
+    if (!isMinorInRange(minor, firstMinor, lastMinor)) return false
+    return getAtPath(values, splitDottedPath(dottedPath)) !== undefined
+  })
+  return usedSettings.length
+}
+
+/** Checks whether a minor version of the chart has a setting. */
+export function existsInMinor(setting: KnownSettingsTree | null | undefined, minor: string): boolean {
+  const lifetime = setting?.data
+  if (!lifetime) return false
+  return isMinorInRange(minor, lifetime.first, lifetime.last)
+}
+
+/** Both ends are included. A `lastMinor` of null means that the range has no end. */
+function isMinorInRange(minor: string, firstMinor: string, lastMinor: string | null): boolean {
+  if (!isAtLeast(minor, firstMinor)) return false
+  return lastMinor === null || isAtLeast(lastMinor, minor)
+}
+
+/** Returns the node of the setting or section at a path, or undefined if no chart version has it. */
+export function findSettingLifetimes(
+  knownSettings: KnownSettingsTree,
+  path: Path,
+): KnownSettingsTree | undefined {
+  let node = knownSettings
+  for (const key of path) {
+    const child = findChildForSegment(node, key)
+    if (!child) return undefined
+    node = child
+  }
+  return node
+}
 
 /**
  * Returns the minor version of a chart version or of a range of patch releases: `0.30.1`, `v0.30.1-rc.2`,
  * `0.30.x`, `~0.30.0` and `^0.30.0` are 0.30. Returns null for wider ranges and invalid versions.
  */
 export function parseChartMinor(version: string): string | null {
-  const match = /^[~^=v\s]*(0|[1-9]\d{0,3})\.(0|[1-9]\d{0,3})(?:\.(?:[xX*]|\d+(?:[-+].*)?))?$/.exec(version)
-  return match ? `${match[1]}.${match[2]}` : null
-}
-
-/** Checks whether a chart minor has a setting. */
-export function existsInMinor(node: KnownSettingsTree | null | undefined, minor: string): boolean {
-  if (!node?.data) return false
-  const { first, last } = node.data
-  return isAtLeast(minor, first) && (last === null || isAtLeast(last, minor))
-}
-
-/**
- * Lists the minor versions that lack a setting. The result is cached, because it is needed for every key of
- * every file.
- */
-const listMinorsWithoutSetting = memoizePerObject((node: KnownSettingsTree) =>
-  chartMinorsNewestStableFirst.filter((minor) => !existsInMinor(node, minor)),
-)
-
-/** Returns the setting or section at a path, or undefined if no chart version has it. */
-export const findSettingLifetimes = (tree: KnownSettingsTree, path: Path): KnownSettingsTree | undefined =>
-  path.reduce<KnownSettingsTree | undefined>(
-    (parent, key) => parent && findChildForSegment(parent, key),
-    tree,
-  )
-
-/**
- * Settings that a schema still lists while the templates reject them. Source: chart/templates/_validate.tpl
- * of these versions.
- */
-const rejectedSettings: readonly (readonly [path: string, first: string, last: string | null])[] = [
-  ['deploy.volumeSnapshotController', '0.36', null],
-  ['sync.toHost.volumeSnapshots', '0.36', '0.36'],
-  ['sync.toHost.volumeSnapshotContents', '0.36', '0.36'],
-  ['sync.fromHost.volumeSnapshotClasses', '0.36', '0.36'],
-  ['rbac.enableVolumeSnapshotRules', '0.36', '0.36'],
-]
-
-/** Returns the number of settings in the values that a chart minor version lists but rejects. */
-const countRejected = (values: JsonObject, minor: string): number =>
-  rejectedSettings.filter(([path, first, last]) => {
-    const isRejected = isAtLeast(minor, first) && (last === null || isAtLeast(last, minor))
-    return isRejected && getAtPath(values, splitDottedPath(path)) !== undefined
-  }).length
-
-/**
- * Lists the minor versions that accept every key of the values, newest first and release candidates last. The
- * list is empty if no version has one of the keys.
- */
-export function listFittingMinors(values: JsonObject, tree: KnownSettingsTree): readonly string[] {
-  let fits = chartMinorsNewestStableFirst.filter((minor) => countRejected(values, minor) === 0)
-  for (const { node } of walkSettingKeys(values, tree)) {
-    // A key has no node if no chart version has it.
-    if (!node) return []
-    const lackingMinors = listMinorsWithoutSetting(node)
-    if (lackingMinors.length > 0) fits = fits.filter((minor) => !lackingMinors.includes(minor))
-  }
-  return fits
-}
-
-/**
- * Returns the minor version that lacks the fewest keys of the values; in a tie, the newest. Keys that no
- * version has are ignored.
- */
-export function findNewestFittingMinor(values: JsonObject, tree: KnownSettingsTree): string {
-  const missingCounts = new Map(
-    chartMinorsNewestStableFirst.map((minor) => [minor, countRejected(values, minor)]),
-  )
-  for (const { node } of walkSettingKeys(values, tree))
-    for (const minor of node ? listMinorsWithoutSetting(node) : [])
-      missingCounts.set(minor, (missingCounts.get(minor) ?? 0) + 1)
-  const fewestMissing = Math.min(...missingCounts.values())
-  return chartMinorsNewestStableFirst.find((minor) => missingCounts.get(minor) === fewestMissing) ?? ''
-}
-
-/**
- * Returns the best minor version (`target`) and all fitting ones for values that were merged from several
- * sources.
- */
-export async function findFittingCharts(
-  values: JsonObject,
-): Promise<Pick<ImportedRelease, 'targetMinor' | 'compatibleMinors'>> {
-  const tree = await loadKnownSettingsTree()
-  return {
-    targetMinor: findNewestFittingMinor(values, tree),
-    compatibleMinors: listFittingMinors(values, tree),
-  }
+  const numbers = singleMinorVersionPattern.exec(version)?.groups
+  return numbers ? `${numbers['major']}.${numbers['minor']}` : null
 }

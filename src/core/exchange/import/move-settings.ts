@@ -19,94 +19,123 @@ import { readValues } from '../../text/values/yaml.ts'
 import { convertLegacySettings } from './legacy/convert-legacy.ts'
 import { isLegacyKey } from './legacy/legacy-format.ts'
 import { listFittingMinors, existsInMinor } from './minors.ts'
-import { noteUnknownKeys } from './notes.ts'
+import { listUnknownKeyNotes } from './unknown-key-notes.ts'
 import type { ImportedRelease, ImportNote } from './result.ts'
 
-// Moves imported settings to the paths that the target chart version uses. `Lifetimes` is a tree of all
-// settings with the chart versions that have each.
+// Moves the settings of an imported release to the paths that its target chart version uses, and explains
+// each change in a note.
 
-/** Lists the paths that a chart minor version does not have. Paths below them are not listed. */
-function findUnknownPaths(values: JsonObject, tree: KnownSettingsTree, minor: string): readonly Path[] {
-  const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
-  return [...walkSettingKeys(values, tree, isKnown)].filter((key) => !isKnown(key)).map(({ path }) => path)
+type ValuesWithNotes = Pick<ImportedRelease, 'values' | 'notes'>
+
+/** The chart version to which the settings are moved. */
+interface TargetChart {
+  readonly catalog: Catalog
+  /** All settings, each with the chart versions that have it. */
+  readonly knownSettings: KnownSettingsTree
 }
 
 /**
- * Migrates the values and their text to the target chart, with a note for each moved or dropped setting.
- * Misplaced keys and those of old formats move, too. Typos and settings of later charts stay, with their
- * notes.
+ * Migrates the values and their text, with a note for each moved or dropped setting. Typos and settings of
+ * later charts stay, with their notes.
  */
-export async function moveSettings(imported: ImportedRelease): Promise<ImportedRelease> {
-  const { targetMinor, valuesFileText } = imported
-  const [catalog, tree] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
-  if (!catalog) return imported
-  const migration = migrateValues(imported.values, catalog)
-  let { values } = migration
-  const notes = [
-    ...migration.moves.map(noteMove),
-    ...migration.dropped.map((path) => noteDropped(path, targetMinor)),
+export async function moveSettings(release: ImportedRelease): Promise<ImportedRelease> {
+  const { targetMinor } = release
+  const [catalog, knownSettings] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
+  if (!catalog) return release
+
+  // First apply the known changes between chart versions. Keys that are still unknown after that may be
+  // misplaced, or from before 0.20.
+  const migration = migrateValues(release.values, catalog)
+  const { values, notes: unknownKeyMoveNotes } = moveUnknownKeys(migration.values, { catalog, knownSettings })
+  const changeNotes = [
+    ...migration.moves.map(createMoveNote),
+    ...migration.dropped.map((path) => createDropNote(path, targetMinor)),
+    ...unknownKeyMoveNotes,
   ]
-  for (const path of findUnknownPaths(values, tree, targetMinor)) {
-    const move = findSettingMove(values, path, catalog)
-    // The first edit of a move removes the old setting, so a move with only one edit would just delete it.
-    if (move?.edits.length === 1) continue
-    const result = move
-      ? { values: applyMove(values, move), notes: [noteMove(move)] }
-      : convertLegacySetting(values, path, catalog, tree)
-    notes.push(...(result?.notes ?? []))
-    values = result?.values ?? values
-  }
-  if (notes.length === 0) return imported
-  const patched = valuesFileText === null ? null : patchValuesText(valuesFileText, values)
-  const reparsed = patched === null ? null : readValues(patched)
+  if (changeNotes.length === 0) return release
+
+  // The notes about unknown keys are outdated now, so they are computed again.
+  const stillValidNotes = release.notes.filter(({ kind }) => kind !== 'unknown')
   return {
-    ...imported,
+    ...release,
     values,
-    valuesFileText: reparsed?.ok && isSameJson(reparsed.values, values) ? patched : null,
-    compatibleMinors: listFittingMinors(values, tree),
-    notes: [
-      ...imported.notes.filter(({ kind }) => kind !== 'unknown'),
-      ...notes,
-      ...noteUnknownKeys(values, tree, targetMinor),
-    ],
+    valuesFileText: updateValuesFileText(release.valuesFileText, values),
+    compatibleMinors: listFittingMinors(values, knownSettings),
+    notes: [...stillValidNotes, ...changeNotes, ...listUnknownKeyNotes(values, knownSettings, targetMinor)],
   }
+}
+
+function moveUnknownKeys(originalValues: JsonObject, chart: TargetChart): ValuesWithNotes {
+  let values = originalValues
+  const notes: ImportNote[] = []
+  for (const path of findUnknownPaths(originalValues, chart)) {
+    const result = moveUnknownKey(values, path, chart)
+    if (!result) continue
+    values = result.values
+    notes.push(...result.notes)
+  }
+  return { values, notes }
+}
+
+/** Lists the paths that the chart does not have. Paths below them are not listed. */
+function findUnknownPaths(values: JsonObject, { catalog, knownSettings }: TargetChart): readonly Path[] {
+  const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, catalog.minor)
+  const shouldDescend = isKnown
+  const visitedKeys = [...walkSettingKeys(values, knownSettings, shouldDescend)]
+  return visitedKeys.filter((key) => !isKnown(key)).map(({ path }) => path)
+}
+
+/** Returns null if the key stays where it is. */
+function moveUnknownKey(values: JsonObject, path: Path, chart: TargetChart): ValuesWithNotes | null {
+  const move = findSettingMove(values, path, chart.catalog)
+  if (!move) return moveLegacyKey(values, path, chart)
+  // Every move has an edit that removes the old setting. Any further edits add the new one.
+  const wouldOnlyDeleteSetting = move.edits.length === 1
+  if (wouldOnlyDeleteSetting) return null
+  return { values: applyMove(values, move), notes: [createMoveNote(move)] }
 }
 
 /**
- * Moves a setting from the format before 0.20 to its current path. Returns null if there is no such path, or
- * if it already has another value.
+ * Moves a key from the format before 0.20 to its current path. Returns null if there is no such path, or if
+ * it already has another value.
  */
-function convertLegacySetting(
-  values: JsonObject,
-  path: Path,
-  catalog: Catalog,
-  tree: KnownSettingsTree,
-): Pick<ImportedRelease, 'values' | 'notes'> | null {
-  const legacyValues = setAtPath({}, path, getAtPath(values, path) ?? null)
-  const converted = isLegacyKey(path) ? convertLegacySettings(legacyValues, catalog, tree) : null
-  if (!converted || findUnknownPaths(converted.values, tree, catalog.minor).length > 0) return null
+function moveLegacyKey(values: JsonObject, path: Path, chart: TargetChart): ValuesWithNotes | null {
+  if (!isLegacyKey(path)) return null
+  const valuesWithOnlyThisKey = setAtPath({}, path, getAtPath(values, path) ?? null)
+  const conversion = convertLegacySettings(valuesWithOnlyThisKey, chart.catalog, chart.knownSettings)
+  if (!conversion || findUnknownPaths(conversion.values, chart).length > 0) return null
+
   const remainingValues = unsetAtPath(values, path)
-  const merged = mergeValues(remainingValues, converted.values)
-  // `before` is the old value of a change, and undefined for an added key.
-  const overwritesValue = diffValues(remainingValues, merged).some(({ before }) => before !== undefined)
-  return overwritesValue ? null : { values: merged, notes: converted.notes }
+  const mergedValues = mergeValues(remainingValues, conversion.values)
+  const wouldOverwriteValue = diffValues(remainingValues, mergedValues).some(
+    (change) => change.before !== undefined,
+  )
+  return wouldOverwriteValue ? null : { values: mergedValues, notes: conversion.notes }
 }
 
-const noteMove = (move: SettingMove): ImportNote => ({
-  kind: 'converted',
-  path: move.from,
-  message: describeMove(move),
-})
-
-function describeMove({ from, to }: SettingMove): string {
-  const places = to.map(formatPath).join(', ')
-  if (places === '') return t`The setting no longer exists. It was off or is not needed, so it was removed.`
-  if (isSameJson(to, [from])) return t`The setting has a new format.`
-  return t`The setting is now ${places}.`
+/**
+ * Edits the user's YAML so that it yields the new values. Returns null if there is none, or if the edit
+ * fails.
+ */
+function updateValuesFileText(text: string | null, values: JsonObject): string | null {
+  if (text === null) return null
+  const patchedText = patchValuesText(text, values)
+  const parsedText = readValues(patchedText)
+  return parsedText.ok && isSameJson(parsedText.values, values) ? patchedText : null
 }
 
-const noteDropped = (path: Path, minor: string): ImportNote => ({
-  kind: 'not-converted',
-  path,
-  message: t`Chart ${minor} no longer has this setting, so it was removed.`,
-})
+function createMoveNote(move: SettingMove): ImportNote {
+  return { kind: 'converted', path: move.from, message: describeMove(move) }
+}
+
+function describeMove({ from: oldPath, to: newPaths }: SettingMove): string {
+  if (newPaths.length === 0)
+    return t`The setting no longer exists. It was off or is not needed, so it was removed.`
+  if (isSameJson(newPaths, [oldPath])) return t`The setting has a new format.`
+  return t`The setting is now ${newPaths.map(formatPath).join(', ')}.`
+}
+
+function createDropNote(path: Path, minor: string): ImportNote {
+  const message = t`Chart ${minor} no longer has this setting, so it was removed.`
+  return { kind: 'not-converted', path, message }
+}

@@ -2,32 +2,46 @@ import type { Json } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import { readVersionText } from './found-release.ts'
 
-// Gives the rules for Flux and Argo CD one way to read an object's fields, whether it was pasted or comes
-// from a repository.
+// Gives the code for Flux and Argo CD one way to read an object's fields, whether the object was pasted or
+// comes from a repository.
 
+/**
+ * A string, number or boolean as text. It is an object, so that a field from a repository can add the line
+ * that sets it.
+ */
 export interface FieldText {
   readonly value: string
 }
 
-/**
- * Read access to the fields of an object, such as a HelmRelease. For objects from a repository, `Text` also
- * has the line that sets the field.
- */
-export interface ObjectFields<Text extends FieldText = FieldText> {
-  /** A scalar as text; null if it is missing or empty. */
-  readonly text: (...path: readonly string[]) => Text | null
+/** Read access to the fields of an object, such as a HelmRelease. */
+export interface ObjectFields<Field extends FieldText = FieldText> {
+  /** Returns null if the field is missing, empty, a map or a list. */
+  readonly text: (...path: readonly string[]) => Field | null
   readonly has: (...path: readonly string[]) => boolean
-  readonly items: (...path: readonly string[]) => readonly ObjectFields<Text>[]
+  /** Returns a reader for each item of the list at a path. */
+  readonly items: (...path: readonly string[]) => readonly ObjectFields<Field>[]
 }
 
-export const createJsonFields = (root: Json): ObjectFields => ({
-  text(...path) {
-    const field = getAtPath(root, path) ?? null
-    // YAML reads names such as `y` as booleans, which loses their text.
-    const isNameReadAsBoolean = typeof field === 'boolean' && /name(?:space)?$/i.test(path.at(-1) ?? '')
-    if (typeof field === 'object' || field === '' || isNameReadAsBoolean) return null
-    return { value: (path.at(-1) === 'version' ? readVersionText(root, path) : null) ?? String(field) }
-  },
-  has: (...path) => (getAtPath(root, path) ?? null) !== null,
-  items: (...path) => read.list(root, path).map(createJsonFields),
-})
+/** Matches keys such as `name`, `releaseName` and `targetNamespace`. */
+const nameKeyPattern = /name(?:space)?$/i
+
+/** Creates the reader for plain JSON, whose fields have no lines. */
+export function createJsonFields(root: Json): ObjectFields {
+  return {
+    text: (...path) => readScalarField(root, path),
+    has: (...path) => (getAtPath(root, path) ?? null) !== null,
+    items: (...path) => read.list(root, path).map(createJsonFields),
+  }
+}
+
+function readScalarField(root: Json, path: readonly string[]): FieldText | null {
+  const value = getAtPath(root, path) ?? null
+  if (typeof value === 'object' || value === '') return null
+  const key = path.at(-1) ?? ''
+  // YAML reads names such as `y` as booleans, which loses their text.
+  const isNameReadAsBoolean = typeof value === 'boolean' && nameKeyPattern.test(key)
+  if (isNameReadAsBoolean) return null
+  // YAML reads the version `0.30` as the number 0.3, so its last digit must be restored.
+  if (key === 'version') return { value: readVersionText(root, path) ?? String(value) }
+  return { value: String(value) }
+}

@@ -21,8 +21,9 @@ const readers: readonly ReleaseReader[] = [
 ]
 
 /**
- * Finds the releases in Kubernetes objects that install a chart or store an installation. An object whose
- * values cannot be read yields a failure.
+ * Finds the Helm releases that Kubernetes objects describe. An object either installs a chart, like a
+ * HelmRelease, or stores an installed one, like Helm's Secret. An object whose values cannot be read yields a
+ * failure.
  * @param otherObjects objects of other files, to which the releases may refer
  */
 export function findReleasesInObjects(
@@ -30,9 +31,9 @@ export function findReleasesInObjects(
   otherObjects: readonly JsonObject[] = [],
 ): readonly (FoundRelease | ImportFailure)[] {
   const allObjects = [...objects.map(({ object }) => object), ...otherObjects]
-  return objects.flatMap((placed) => {
+  return objects.flatMap((objectInDocument) => {
     for (const reader of readers) {
-      const result = reader(placed, allObjects)
+      const result = reader(objectInDocument, allObjects)
       if (result) return [result]
     }
     return []

@@ -13,7 +13,6 @@ export function noteUncertainBackingStore(
   notes: readonly ImportNote[],
   values: JsonObject,
 ): readonly ImportNote[] {
-  // `isOpen` marks a note about a whole set of missing values.
   const areValuesMissing = notes.some((note) => note.mayHideAnySetting)
   const path = ['controlPlane', 'backingStore']
   const hasChosenStore = backingStores.some(

@@ -7,94 +7,143 @@ import { findWrittenFiles } from './written-files.ts'
 // Explains to the user why a text has no values when it is not YAML at all, but a script, a Dockerfile, prose
 // or the like.
 
-/** Matches the first line of a block, such as `variable "size" {` or `resource "helm_release" "a" {`. */
-const terraformStart =
-  /^(?:terraform|locals|(?:variable|provider|module|output|moved|import|removed|check)\b[^:=\n]*|(?:resource|data)[ \t]+"[^"\n]*"[ \t]+"[^"\n]*")[ \t]*\{/
+/** A language that is recognised by the first line that is not a comment. */
+interface Language {
+  readonly getName: () => string
+  readonly firstLinePatterns: readonly RegExp[]
+}
 
-/** First lines of texts that are not YAML, although their comments look the same. */
-const languages: readonly (readonly [name: () => string, start: RegExp])[] = [
-  [() => t`a Terraform file`, terraformStart],
-  [
-    () => t`a script`,
-    /^#!|^@echo off|^param[ \t]*\(|^set -[a-z]+\b|^(?:source|\.)[ \t]+\S+$|^(?:function[ \t]+)?\w+[ \t]*\(\)[ \t]*\{/,
-  ],
-  [() => t`a Dockerfile`, /^FROM[ \t]+(?:--\S+[ \t]+)?\S+(?:[ \t]+AS[ \t]+\S+)?$|^ARG[ \t]+\w+(?:=|$)/i],
-  [
-    () => t`a Makefile`,
-    /^\.(?:PHONY|DEFAULT_GOAL|ONESHELL)\b|^(?:export[ \t]+)?\w+[ \t]*[:?]=|^-?include[ \t]+\S+$/,
-  ],
-  [() => t`a Jenkinsfile`, /^(?:pipeline|node)[ \t]*\{/],
+const languages: readonly Language[] = [
+  {
+    getName: () => t`a Terraform file`,
+    firstLinePatterns: [
+      /^(?:terraform|locals)[ \t]*\{/, // locals {
+      /^(?:variable|provider|module|output|moved|import|removed|check)\b[^:=\n]*[ \t]*\{/, // variable "size" {
+      /^(?:resource|data)[ \t]+"[^"\n]*"[ \t]+"[^"\n]*"[ \t]*\{/, // resource "helm_release" "a" {
+    ],
+  },
+  {
+    getName: () => t`a script`,
+    firstLinePatterns: [
+      /^#!/, // #!/bin/sh
+      /^@echo off/,
+      /^param[ \t]*\(/, // param($name)
+      /^set -[a-z]+\b/, // set -eu
+      /^(?:source|\.)[ \t]+\S+$/, // source env.sh
+      /^(?:function[ \t]+)?\w+[ \t]*\(\)[ \t]*\{/, // main() {
+    ],
+  },
+  {
+    getName: () => t`a Dockerfile`,
+    firstLinePatterns: [
+      /^FROM[ \t]+(?:--\S+[ \t]+)?\S+(?:[ \t]+AS[ \t]+\S+)?$/i, // FROM alpine AS build
+      /^ARG[ \t]+\w+(?:=|$)/i, // ARG VERSION=1
+    ],
+  },
+  {
+    getName: () => t`a Makefile`,
+    firstLinePatterns: [
+      /^\.(?:PHONY|DEFAULT_GOAL|ONESHELL)\b/, // .PHONY: all
+      /^(?:export[ \t]+)?\w+[ \t]*[:?]=/, // NAME := a
+      /^-?include[ \t]+\S+$/, // include common.mk
+    ],
+  },
+  { getName: () => t`a Jenkinsfile`, firstLinePatterns: [/^(?:pipeline|node)[ \t]*\{/] },
 ]
 
-/**
- * Returns the first line of a text that is not a comment, and its number from 1. A line `#!` is not a
- * comment.
- */
-function findFirstCodeLine(text: string): readonly [string, number] {
-  const lines = text.split(/\r\n?|\n/)
-  // Skip blank lines and those that start with `#`, `//`, `/*` or `*`.
-  const index = lines.findIndex((line) => line.startsWith('#!') || !/^\s*(?:#|\/\/|\/?\*|$)/.test(line))
-  return [lines[index]?.trim() ?? '', index + 1]
+const lineBreakPattern = /\r\n?|\n/
+/** Matches a blank line, or one that starts with `#`, `//`, `/*` or `*`. */
+const blankOrCommentPattern = /^\s*(?:#|\/\/|\/?\*|$)/
+/** Matches a key in any line, such as `a:` or `- "a.b": 1`. */
+const yamlKeyPattern = /^\s*(?:- +)*["']?[\w./-]+["']?:(?:\s|$)/m
+/** Matches the start of a list item, a comment or a key. */
+const yamlLineStartPattern = /^\s*(?:[-#]|[\w."'/-]+:(?:\s|$))/
+/** Matches a line with at least four words in a row. */
+const severalWordsPattern = /^.*?\p{L}+(?:[ ,]+[\p{L}'’]+){3,}/u
+/** Only the start of a line is searched for words, because that pattern is slow on long lines. */
+const maxExaminedLineLength = 300
+
+/** Matches the fence of a code block in Markdown, or the `<<EOF` of a here-document. */
+const blockStartPattern = /^\s*(?:```|~~~)|<<-?["']?\w/
+/** Matches a typical top-level setting of vCluster. */
+const vclusterSectionPattern = /^(?:controlPlane|sync|telemetry|policies|networking):/m
+/** Matches a top-level key without a value in its line, such as `experimental:`. */
+const sectionKeyPattern = /^[a-z]\w*:\s*$/m
+
+/** Explains why a text that is not YAML has no values. Returns null if it can be YAML. */
+export function explainOtherLanguage(text: string): ImportFailure | null {
+  const languageName = detectOtherLanguage(text)
+  const { lineNumber } = findFirstCodeLine(text)
+  if (languageName !== null) {
+    const message = t`This is ${languageName}, and it does not install vCluster in a way that can be read.`
+    return createImportFailure('unrecognised', message, lineNumber)
+  }
+  return isProse(text) ? createImportFailure('unrecognised', explainMissingContent(), lineNumber) : null
 }
 
 /** Returns the name of the text's language, such as `a script`, or null if the text can be YAML. */
 export function detectOtherLanguage(text: string): string | null {
-  const [line] = findFirstCodeLine(text)
-  const [getName] = languages.find(([, start]) => start.test(line)) ?? []
-  return getName ? getName() : null
-}
-
-/** A line of prose: several words without a key. */
-const proseLine = /^(?!\s*(?:[-#]|[\w."'/-]+:(?:\s|$))).*?\p{L}+(?:[ ,]+[\p{L}'’]+){3,}/u
-const yamlKey = /^\s*(?:- +)*["']?[\w./-]+["']?:(?:\s|$)/m
-
-/** Explains why a text that is not YAML has no values; null if it can be YAML. */
-export function explainOtherLanguage(text: string): ImportFailure | null {
-  const name = detectOtherLanguage(text)
-  const [, line] = findFirstCodeLine(text)
-  if (name !== null)
-    return createImportFailure(
-      'unrecognised',
-      t`This is ${name}, and it does not install vCluster in a way that can be read.`,
-      line,
-    )
-  const isProse =
-    !yamlKey.test(text) && text.split(/\r\n?|\n/).some((textLine) => proseLine.test(textLine.slice(0, 300)))
-  if (!isProse) return null
-  return createImportFailure(
-    'unrecognised',
-    t`This text contains neither values nor a command that installs vCluster.`,
-    line,
+  const { code } = findFirstCodeLine(text)
+  const language = languages.find(({ firstLinePatterns }) =>
+    firstLinePatterns.some((pattern) => pattern.test(code)),
   )
+  return language?.getName() ?? null
 }
 
 /**
- * Gives a better reason than a YAML error for a guide or script, that is, a text whose error comes before its
- * first code block or here-document. Returns null for other texts.
+ * Finds the first line that is neither blank nor a comment. `#!` does not start a comment. Line numbers count
+ * from 1, and are 0 if there is no such line.
  */
-export function explainUnreadableGuide(text: string, failure: ImportFailure): ImportFailure | null {
-  const files = findWrittenFiles(text).filter(({ isEchoed }) => !isEchoed)
-  const firstBlockIndex = text.split(/\r?\n/).findIndex((line) => /^\s*(?:```|~~~)|<<-?["']?\w/.test(line))
-  if (firstBlockIndex < 0 || failure.line > firstBlockIndex + 1) return null
-  // Report the first error in a block that looks like vCluster values.
-  const valuesFiles = files.filter((file) =>
-    /^(?:controlPlane|sync|telemetry|policies|networking):/m.test(file.text),
-  )
-  for (const file of valuesFiles) {
-    const parsed = readTemplatedValues(file.text)
-    if (!parsed.ok)
-      return createImportFailure(
-        'unreadable',
-        getYamlErrorReason(parsed),
-        file.line + parsed.line,
-        file.indent + parsed.column,
-      )
+function findFirstCodeLine(text: string): { code: string; lineNumber: number } {
+  const lines = text.split(lineBreakPattern)
+  const lineIndex = lines.findIndex((line) => line.startsWith('#!') || !blankOrCommentPattern.test(line))
+  return { code: lines[lineIndex]?.trim() ?? '', lineNumber: lineIndex + 1 }
+}
+
+function isProse(text: string): boolean {
+  if (yamlKeyPattern.test(text)) return false
+  return text.split(lineBreakPattern).some((line) => {
+    const lineStart = line.slice(0, maxExaminedLineLength)
+    return !yamlLineStartPattern.test(lineStart) && severalWordsPattern.test(lineStart)
+  })
+}
+
+function explainMissingContent(): string {
+  return t`This text contains neither values nor a command that installs vCluster.`
+}
+
+/**
+ * A guide with code blocks, or a script with here-documents, is not valid YAML as a whole, and that error
+ * does not help the user. Returns a better failure for such a text, or null if `yamlFailure` should be
+ * reported.
+ */
+export function explainUnreadableGuide(text: string, yamlFailure: ImportFailure): ImportFailure | null {
+  const firstBlockIndex = text.split(/\r?\n/).findIndex((line) => blockStartPattern.test(line))
+  if (firstBlockIndex < 0) return null
+  const firstBlockLineNumber = firstBlockIndex + 1
+  const isValidYamlUpToBlock = yamlFailure.line > firstBlockLineNumber
+  if (isValidYamlUpToBlock) return null
+
+  const blockFailure = findErrorInValuesBlocks(text)
+  if (blockFailure) return blockFailure
+
+  // A values file can contain a script with a here-document in one of its strings. Then a key comes first.
+  const textBeforeBlock = text.split('\n').slice(0, firstBlockIndex).join('\n')
+  const isValuesFile = sectionKeyPattern.test(textBeforeBlock)
+  return isValuesFile ? null : createImportFailure('unrecognised', explainMissingContent())
+}
+
+/** Returns the first YAML error in a code block or here-document that looks like vCluster values. */
+function findErrorInValuesBlocks(text: string): ImportFailure | null {
+  // The strings of `echo` are left out, because their lines do not correspond to those of the text.
+  const blocks = findWrittenFiles(text).filter((content) => !content.isEchoed)
+  for (const block of blocks) {
+    if (!vclusterSectionPattern.test(block.text)) continue
+    const parsedBlock = readTemplatedValues(block.text)
+    if (parsedBlock.ok) continue
+    const errorLine = block.line + parsedBlock.line
+    const errorColumn = block.indent + parsedBlock.column
+    return createImportFailure('unreadable', getYamlErrorReason(parsedBlock), errorLine, errorColumn)
   }
-  // A top-level key before the first block means a values file that has such lines in a string.
-  return /^[a-z]\w*:\s*$/m.test(text.split('\n', firstBlockIndex).join('\n'))
-    ? null
-    : createImportFailure(
-        'unrecognised',
-        t`This text contains neither values nor a command that installs vCluster.`,
-      )
+  return null
 }

@@ -13,7 +13,7 @@ import {
   toNameAndNamespace,
   type ReleaseInputs,
 } from './found-release.ts'
-import { type Body, findHclEntry, type Heredoc } from './hcl.ts'
+import { type Body } from './hcl.ts'
 import { parseSetOption } from './helm-set.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
@@ -26,6 +26,8 @@ import {
   setArgumentNames,
 } from './terraform-set.ts'
 import { readTerraformValuesList, type TerraformFile } from './terraform-values.ts'
+import { findHclEntry } from './hcl-positions.ts'
+import type { Heredoc } from './hcl-scanner.ts'
 
 // Builds a release from the arguments of one `helm_release` in Terraform: its values, chart and names.
 
@@ -165,7 +167,10 @@ function createHclLocator(
     if (setMatch) matches.push({ ...setMatch, depth: path.length })
     const bestMatch = matches.toSorted((a, b) => a.depth - b.depth).at(-1)
     if (!bestMatch) return null
-    return { ...indexTextPositions(text).span(...bestMatch.offsets), depth: bestMatch.depth }
+    return {
+      ...indexTextPositions(text).span(bestMatch.offsets.start, bestMatch.offsets.end),
+      depth: bestMatch.depth,
+    }
   }
 }
 

@@ -2,7 +2,6 @@ import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import type { ValuesLayerSource } from './found-release.ts'
-import type { Heredoc } from './hcl.ts'
 import {
   createImportFailure,
   type ImportFailure,
@@ -11,6 +10,7 @@ import {
 } from './result.ts'
 import { readTemplatedValues } from './templates.ts'
 import { fillTerraformVariables, type TerraformValuesByName } from './terraform-defaults.ts'
+import type { Heredoc } from './hcl-scanner.ts'
 
 // Reads the list `values` of a `helm_release` in Terraform. Our HCL parser has already turned `yamlencode(…)`
 // into a map, and every expression that it cannot evaluate into a string, such as `${file("a.yaml")}`.

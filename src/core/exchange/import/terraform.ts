@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import { type FoundRelease, readNonEmptyText } from './found-release.ts'
-import { type Body, mapHclAttributes, parseHclBody, blankHclBlockComments } from './hcl.ts'
+import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { isVclusterChart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { stringifyValue } from './set-options.ts'
@@ -11,6 +11,7 @@ import { expandBlockInstances, createTerraformScope } from './terraform-each.ts'
 import { findTerraformObjectReleases } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
 import type { TerraformFile } from './terraform-values.ts'
+import { mapHclAttributes } from './hcl-positions.ts'
 
 // Finds the blocks of a Terraform file that install a Helm chart, without running Terraform.
 

@@ -1,0 +1,97 @@
+import { t } from '../../../i18n/index.ts'
+import { chartMinorsNewestFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
+import { getLatestPatchVersion } from '../../chart/catalog/later-patches.ts'
+import { compareVersions, parseVersion } from '../../text/go/semver.ts'
+import { isPlaceholder } from '../../text/values/placeholders.ts'
+import type { FoundRelease } from './found-release.ts'
+import { parseChartMinor } from './minors.ts'
+import { isVclusterChart, type SubchartValues } from './releases.ts'
+import { type ImportNote, createCautionNote } from './result.ts'
+
+// Works out which version of the vCluster chart an imported text names, and tells the user if we do not
+// support that version or do not know it yet.
+
+export interface ChartVersionInText {
+  /**
+   * The version as it is written: `0.36.1`, a range such as `0.36.x`, or a placeholder. Null if the text
+   * names none.
+   */
+  readonly versionText: string | null
+  /** Its minor version, if we support that. */
+  readonly supportedMinor: string | null
+  /** Its minor version, if we do not support that and the text names only a range: `0.19` for `0.19.x`. */
+  readonly unsupportedRangeMinor: string | null
+}
+
+/** Matches `0.36.1` or `v0.36.1-rc.1`, but not a range. */
+const exactVersionPattern = /^v?(?<version>\d+\.\d+\.\d+(?:-[\w.]+)?)$/
+/** Matches the versions under which the vCluster chart is released: `0.37.3` or `0.37.0-rc.1`. */
+const releaseVersionPattern = /^\d+\.\d+\.\d+(?:-[a-z]+\.(?:0|[1-9]\d*))?$/
+const maxShownVersionLength = 60
+
+/** @param subchart is set if the release is that of a wrapper chart, which has vCluster as a dependency */
+export function findChartVersionInText(
+  release: FoundRelease,
+  subchart: SubchartValues | null,
+): ChartVersionInText {
+  const versionText = getVclusterVersionText(release, subchart)
+  const minor = versionText === null ? null : parseChartMinor(versionText)
+  const isSupported = minor !== null && chartMinorsNewestFirst.includes(minor)
+  if (isSupported) return { versionText, supportedMinor: minor, unsupportedRangeMinor: null }
+  const isExactVersion = parseExactChartVersion(versionText) !== null
+  return { versionText, supportedMinor: null, unsupportedRangeMinor: isExactVersion ? null : minor }
+}
+
+/** Returns null if the text names no version, or that of another chart. */
+function getVclusterVersionText(
+  { kind, chart }: FoundRelease,
+  subchart: SubchartValues | null,
+): string | null {
+  // The version in the installer of a wrapper chart, such as a HelmRelease, is that of the wrapper.
+  const isWrapperInstaller = subchart !== null && kind !== 'values'
+  if (isWrapperInstaller) return null
+  const canBeVcluster = chart.name === null || isVclusterChart(chart.name) || isPlaceholder(chart.name)
+  return canBeVcluster ? chart.version : null
+}
+
+/** Returns an exact version without its leading `v`, or null for a range such as `0.36.x`. */
+export function parseExactChartVersion(versionText: string | null): string | null {
+  return exactVersionPattern.exec(versionText ?? '')?.groups?.['version'] ?? null
+}
+
+/**
+ * Returns a note if the text names a version that we do not support.
+ * @param conversionMinor the minor version for which values before 0.20 were converted, or null if nothing
+ *   was converted
+ */
+export function listUnsupportedVersionNotes(
+  { versionText, supportedMinor }: ChartVersionInText,
+  conversionMinor: string | null,
+): readonly ImportNote[] {
+  if (versionText === null || supportedMinor !== null) return []
+  return [createCautionNote(explainUnsupportedVersion(versionText, conversionMinor))]
+}
+
+function explainUnsupportedVersion(versionText: string, conversionMinor: string | null): string {
+  if (isPlaceholder(versionText))
+    return t`Another tool fills in the chart version ${versionText}, so these values may be for another one than assumed here.`
+  const quotedVersion = JSON.stringify(versionText.slice(0, maxShownVersionLength))
+  if (conversionMinor !== null)
+    return t`Chart version ${quotedVersion} is not supported, so its values were converted for chart ${conversionMinor}.`
+  const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
+  const newestMinor = chartMinorsNewestFirst[0] ?? ''
+  return t`Chart version ${quotedVersion} is not supported: use ${oldestMinor} to ${newestMinor}.`
+}
+
+/** Returns a note if the text names a later patch release than the latest one that we know. */
+export async function listNewerPatchNotes(chartVersion: ChartVersionInText): Promise<readonly ImportNote[]> {
+  if (chartVersion.supportedMinor === null) return []
+  const catalog = await loadCatalog(chartVersion.supportedMinor)
+  const version = parseExactChartVersion(chartVersion.versionText)
+  if (!catalog || version === null || !releaseVersionPattern.test(version)) return []
+  const latestKnownVersion = getLatestPatchVersion(catalog)
+  const isKnown = compareVersions(parseVersion(latestKnownVersion), parseVersion(version)) >= 0
+  if (isKnown) return []
+  const message = t`Chart ${version} is newer than ${latestKnownVersion}, the latest known here: its changes are not checked.`
+  return [createCautionNote(message)]
+}

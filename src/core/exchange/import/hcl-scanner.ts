@@ -1,0 +1,152 @@
+import { measureIndent } from '../../text/basics.ts'
+
+// Reads the smallest parts of Terraform's language (HCL) from a text: comments, punctuation, strings and
+// heredocs. The parser in `hcl.ts` builds maps, lists and blocks from them. Source: HCL native syntax
+// specification.
+
+/** A multi-line string that starts with a marker such as `<<YAML`. */
+export interface Heredoc {
+  readonly text: string
+  /** The offset of its first line. */
+  readonly start: number
+  /** The indentation that was removed from each line. */
+  readonly indent: number
+}
+
+/** Matches any amount of white space and comments, including none. */
+const spaceAndCommentsPattern = /(?:\s|#[^\n]*|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y
+const restOfLinePattern = /.*/y
+
+/**
+ * Matches a string such as `"a\"b"`. Inside `${…}` and `%{…}`, quotes need no escape: `"a-${lower("B")}"`.
+ */
+const quotedStringPattern = /"(?:\\.|[$%]\{(?:[^{}"]|"(?:\\.|[^"\\])*")*\}|[^"\\\n])*"/y
+/** Matches a Unicode escape with four digits, or a backslash with one character, such as `\n`. */
+const backslashEscapePattern = /\\u(?<hexCode>[\da-fA-F]{4})|\\(?<letter>.)/g
+const charactersByEscapeLetter: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+/** Matches `$${` and `%%{`, which are the escapes for `${` and `%{`. */
+const escapedTemplateStartPattern = /(?<sign>[$%])\k<sign>\{/g
+
+/** Matches `<<YAML` or `<<-YAML` with the rest of its line. */
+const heredocOpeningPattern = /<<(?<dash>-)?(?<marker>[A-Za-z_]\w*)[ \t]*\r?\n/y
+/** Keeps the smallest indentation finite if all lines of a heredoc are blank. */
+const maxHeredocIndent = 1000
+
+const openingBrackets = '([{'
+const closingBrackets = ')]}'
+const expressionTerminators = ',\n)]}'
+
+/** A position in a text. The methods that consume or read something move the position past it. */
+export class HclScanner {
+  readonly text: string
+  offset: number
+  /** The heredocs that were read so far. */
+  readonly heredocs: Heredoc[] = []
+
+  constructor(text: string, offset: number) {
+    this.text = text
+    this.offset = offset
+  }
+
+  startsWith(prefix: string): boolean {
+    return this.text.startsWith(prefix, this.offset)
+  }
+
+  /** Matches a sticky pattern at the current position. */
+  consumeMatch(stickyPattern: RegExp): RegExpExecArray | null {
+    stickyPattern.lastIndex = this.offset
+    const match = stickyPattern.exec(this.text)
+    if (match) this.offset += match[0].length
+    return match
+  }
+
+  consumeText(stickyPattern: RegExp): string | undefined {
+    return this.consumeMatch(stickyPattern)?.[0]
+  }
+
+  skipSpaceAndComments(): void {
+    this.consumeMatch(spaceAndCommentsPattern)
+  }
+
+  /** Skips spaces and comments, then consumes the next character if it is the given one. */
+  consumeCharacter(character: string): boolean {
+    this.skipSpaceAndComments()
+    if (!this.startsWith(character)) return false
+    this.offset++
+    return true
+  }
+
+  /** Returns the content of a string, or undefined if it is not closed. */
+  readQuotedString(): string | undefined {
+    const quotedString = this.consumeText(quotedStringPattern)
+    if (quotedString === undefined) return undefined
+    const escapedContent = quotedString.slice(1, -1)
+    return unescapeTemplateStarts(unescapeBackslashes(escapedContent))
+  }
+
+  /** Returns the content of a heredoc, or undefined if its opening is invalid or it is not closed. */
+  readHeredoc(): string | undefined {
+    const opening = this.consumeMatch(heredocOpeningPattern)?.groups
+    if (!opening) return undefined
+    const remainingText = this.text.slice(this.offset)
+    const closingLinePattern = new RegExp(`^[ \\t]*${opening['marker']}[ \\t]*\\r?$`, 'm')
+    const closingLine = closingLinePattern.exec(remainingText)
+    if (!closingLine) return undefined
+
+    const lines = remainingText.slice(0, closingLine.index).split('\n')
+    const shouldRemoveIndent = opening['dash'] !== undefined
+    const indent = shouldRemoveIndent ? measureCommonIndent(lines) : 0
+    const text = lines.map((line) => line.slice(Math.min(indent, measureIndent(line)))).join('\n')
+    this.heredocs.push({ text, start: this.offset, indent })
+    this.offset += closingLine.index + closingLine[0].length
+    return unescapeTemplateStarts(text)
+  }
+
+  /**
+   * Returns the source of any expression in one line, without line comments. Outside of brackets, the
+   * expression ends at a comma, a comment, the end of its line or the end of its parent.
+   */
+  readExpressionSource(): string {
+    let source = ''
+    let uncopiedOffset = this.offset
+    let bracketDepth = 0
+    while (this.offset < this.text.length) {
+      const character = this.text.charAt(this.offset)
+      const isComment = character === '#' || this.startsWith('//')
+      if (bracketDepth === 0 && (isComment || expressionTerminators.includes(character))) break
+      if (isComment) {
+        source += this.text.slice(uncopiedOffset, this.offset)
+        this.consumeMatch(restOfLinePattern)
+        uncopiedOffset = this.offset
+        continue
+      }
+      if (openingBrackets.includes(character)) bracketDepth++
+      if (closingBrackets.includes(character)) bracketDepth--
+      this.#skipStringOrCharacter()
+    }
+    source += this.text.slice(uncopiedOffset, this.offset)
+    return source.trim().replaceAll(/\s+/g, ' ')
+  }
+
+  /** A string is skipped as a whole, because the brackets and commas in it do not count. */
+  #skipStringOrCharacter(): void {
+    const quotedString = this.startsWith('"') ? this.consumeText(quotedStringPattern) : undefined
+    if (quotedString === undefined) this.offset++
+  }
+}
+
+function unescapeBackslashes(text: string): string {
+  return text.replaceAll(backslashEscapePattern, (_, hexCode: string | undefined, letter: string) => {
+    if (hexCode !== undefined) return String.fromCharCode(parseInt(hexCode, 16))
+    return charactersByEscapeLetter[letter] ?? letter
+  })
+}
+
+function unescapeTemplateStarts(text: string): string {
+  return text.replaceAll(escapedTemplateStartPattern, '$<sign>{')
+}
+
+function measureCommonIndent(lines: readonly string[]): number {
+  const indents = lines.filter((line) => line.trim() !== '').map(measureIndent)
+  return Math.min(...indents, maxHeredocIndent)
+}

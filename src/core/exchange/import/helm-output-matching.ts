@@ -1,0 +1,100 @@
+import type { HelmFacts } from './helm-facts.ts'
+import type { HelmOutputs, PrintedValues } from './helm-printed.ts'
+import { isVclusterChart } from './releases.ts'
+
+// `helm get values` prints neither the name nor the chart version of a release. This file finds these facts
+// for each set of values in the output of other commands in the same pasted session, such as `helm list`.
+
+export interface MatchedValues {
+  readonly printedValues: PrintedValues
+  /** The facts of each release to which the values may belong. If there are several, the user chooses. */
+  readonly candidateFacts: readonly HelmFacts[]
+}
+
+/** These limit the work, because each output is compared with every release. Nobody pastes this many. */
+const maxOutputs = 200
+const maxCandidates = 2000
+
+const identifyingFactNames = ['name', 'namespace', 'revision'] as const
+
+/**
+ * Finds the candidates for each set of values in a session.
+ * @param releaseFacts one entry for each release that the session mentions
+ */
+export function matchValuesWithFacts(
+  outputs: HelmOutputs,
+  releaseFacts: readonly HelmFacts[],
+): readonly MatchedValues[] {
+  const valueSets = dropRedundantComputedValues(outputs.printedValues.slice(0, maxOutputs))
+  const inspectedReleases = mergeFactsByRelease(outputs.singleReleaseFacts.slice(0, maxOutputs))
+  return valueSets.map((printedValues, index) => {
+    const possibleFacts = releaseFacts
+      .filter((facts) => canBeSameRelease(facts, printedValues.facts))
+      .slice(0, maxCandidates)
+    if (printedValues.facts.name !== undefined) return { printedValues, candidateFacts: possibleFacts }
+
+    // Somebody who inspected one release, as with `helm status`, probably asked for its values, too.
+    const likelyFacts = selectInspectedReleases(possibleFacts, inspectedReleases)
+    if (valueSets.length === 1) {
+      const bestFacts = likelyFacts.length > 0 ? likelyFacts : possibleFacts
+      return { printedValues, candidateFacts: bestFacts.filter(canBeVclusterRelease) }
+    }
+    // With as many releases as sets of values, the first set belongs to the first release, and so on.
+    const factsAtSameIndex = likelyFacts.length === valueSets.length ? likelyFacts[index] : undefined
+    return { printedValues, candidateFacts: factsAtSameIndex ? [factsAtSameIndex] : [] }
+  })
+}
+
+/** Merges facts into one entry for each release. Of several revisions, the latest wins. */
+export function mergeFactsByRelease(allFacts: readonly HelmFacts[]): readonly HelmFacts[] {
+  const factsByRelease = new Map<string, HelmFacts>()
+  for (const facts of allFacts) {
+    const releaseKey = `${facts.namespace ?? ''}/${facts.name ?? ''}`
+    factsByRelease.set(releaseKey, combineFacts(factsByRelease.get(releaseKey) ?? {}, facts))
+  }
+  return [...factsByRelease.values()]
+}
+
+function combineFacts(knownFacts: HelmFacts, newFacts: HelmFacts): HelmFacts {
+  const hasBothRevisions = knownFacts.revision !== undefined && newFacts.revision !== undefined
+  if (hasBothRevisions) {
+    const knownRevision = Number(knownFacts.revision)
+    const newRevision = Number(newFacts.revision)
+    if (newRevision < knownRevision) return knownFacts
+    if (newRevision > knownRevision) return newFacts
+  }
+  return { ...knownFacts, ...newFacts }
+}
+
+/**
+ * Drops the computed values (those with defaults) of a release whose user-supplied values are also in the
+ * session.
+ */
+function dropRedundantComputedValues(valueSets: readonly PrintedValues[]): readonly PrintedValues[] {
+  const userValueSets = valueSets.filter(({ includesChartDefaults }) => !includesChartDefaults)
+  const isRedundant = ({ includesChartDefaults, facts }: PrintedValues): boolean =>
+    includesChartDefaults && userValueSets.some((userValues) => canBeSameRelease(userValues.facts, facts))
+  return valueSets.filter((printedValues) => !isRedundant(printedValues))
+}
+
+/** Keeps the facts about the inspected releases, in the order in which those were inspected. */
+function selectInspectedReleases(
+  allFacts: readonly HelmFacts[],
+  inspectedReleases: readonly HelmFacts[],
+): readonly HelmFacts[] {
+  return inspectedReleases.flatMap(({ name, namespace }) =>
+    allFacts.filter((facts) => facts.name === name && facts.namespace === namespace),
+  )
+}
+
+/** Checks that name, namespace and revision do not differ, as far as both sides know them. */
+function canBeSameRelease(facts: HelmFacts, otherFacts: HelmFacts): boolean {
+  return identifyingFactNames.every((factName) => {
+    const isUnknown = facts[factName] === undefined || otherFacts[factName] === undefined
+    return isUnknown || facts[factName] === otherFacts[factName]
+  })
+}
+
+export function canBeVclusterRelease({ chart }: HelmFacts): boolean {
+  return chart === undefined || isVclusterChart(chart)
+}

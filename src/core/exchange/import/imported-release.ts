@@ -1,0 +1,233 @@
+import { t } from '../../../i18n/index.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import type { PasteProblem } from '../../text/paste/paste-repair.ts'
+import { patchValuesText } from '../../text/values/patch-text.ts'
+import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
+import { isSameJson } from '../../text/values/tree.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import {
+  type ChartVersionInText,
+  listNewerPatchNotes,
+  listUnsupportedVersionNotes,
+  parseExactChartVersion,
+} from './chart-version-in-text.ts'
+import type { CurrentValues } from './current-values.ts'
+import type { FoundRelease } from './found-release.ts'
+import { repairFileForHelm } from './helm-damage.ts'
+import { locateValues, createOriginScalarReader } from './locate-values.ts'
+import { listFittingMinors } from './minors.ts'
+import { listDuplicateKeyNotes, listSourceNotes } from './notes.ts'
+import { noteUncertainBackingStore } from './open-store.ts'
+import type { SubchartValues } from './releases.ts'
+import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
+import { noteTemplateActions } from './template-notes.ts'
+import { listUnknownKeyNotes } from './unknown-key-notes.ts'
+
+// The last step of importing a text. It assembles the result from what the earlier steps found, and collects
+// the notes for the user.
+
+/** A pasted text after its repair. */
+export interface RepairedInput {
+  /** The text in which the release was found. Each line has the same number as in the pasted text. */
+  readonly text: string
+  /** The text without the lines that the repair has blanked. `helmYamlProblems` are not repaired in it. */
+  readonly textToSave: string
+  /** The traces of copy and paste that were removed, such as line numbers. */
+  readonly pasteProblems: readonly PasteProblem[]
+  /** Valid YAML that Helm would reject or misread, such as some tabs. */
+  readonly helmYamlProblems: readonly PasteProblem[]
+}
+
+export interface VclusterInText {
+  /**
+   * The release as it is in the text. It may be that of a wrapper chart, which has vCluster as a dependency.
+   */
+  readonly outerRelease: FoundRelease
+  /** vCluster's part of the values of such a wrapper chart; null if there is no wrapper. */
+  readonly subchart: SubchartValues | null
+  /** The release with only vCluster's values. */
+  readonly release: FoundRelease
+  readonly chartVersion: ChartVersionInText
+}
+
+interface ImportContext {
+  readonly input: RepairedInput
+  readonly vcluster: VclusterInText
+  readonly overrides: CurrentValues
+  readonly knownSettings: KnownSettingsTree
+  readonly options: ImportOptions
+}
+
+/**
+ * The kinds of input that a tool installs from directly. Their text is kept, so that it can be updated later.
+ */
+const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
+
+export async function buildImportedRelease(context: ImportContext): Promise<ImportedRelease> {
+  return {
+    ok: true,
+    ...buildKindAndTitle(context),
+    values: context.overrides.values,
+    valuesFileText: buildValuesFileText(context),
+    ...buildChartAndNameFields(context),
+    ...buildInstallerFields(context),
+    ...buildPositionFields(context),
+    convertedFromDistro: context.overrides.convertedFromDistro,
+    ...buildValuesFileFields(context),
+    notes: await collectNotes(context),
+    ...buildReferencedObjectFields(context),
+  }
+}
+
+function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<ImportedRelease, 'kind' | 'title'> {
+  const { kind, title } = vcluster.release
+  const legacyDistro = overrides.convertedFromDistro
+  if (legacyDistro === null) return { kind, title }
+  if (kind === 'values')
+    return { kind: 'legacy-values', title: t`Values file of the ${legacyDistro} chart before 0.20` }
+  return { kind, title: t`${title}, with values of the ${legacyDistro} chart before 0.20` }
+}
+
+/**
+ * Returns the user's YAML with its comments, edited so that it yields the imported values. Returns null if
+ * that is not possible.
+ */
+function buildValuesFileText({ input, vcluster, overrides }: ImportContext): string | null {
+  const { release } = vcluster
+  const originalYaml = getOriginalYaml(release, input)
+  if (originalYaml === null) return null
+  // Helm prints `null` for a release without values, which is no basis for a file.
+  if (originalYaml.trim() === 'null') return null
+  // The overrides are the very same object unless the values were converted or reduced.
+  const wereValuesRewritten = release.includesChartDefaults || release.values !== overrides.values
+  if (wereValuesRewritten) return null
+
+  const patchedYaml = patchValuesText(originalYaml, overrides.values)
+  const parsedYaml = readValues(patchedYaml)
+  return parsedYaml.ok && isSameJson(parsedYaml.values, overrides.values) ? patchedYaml : null
+}
+
+/**
+ * Returns the YAML of the values. If that is the whole input, it returns the version that is fit for saving.
+ */
+function getOriginalYaml({ valuesText }: FoundRelease, input: RepairedInput): string | null {
+  if (valuesText !== input.text) return valuesText
+  return input.helmYamlProblems.length > 0 ? repairFileForHelm(input.textToSave) : input.textToSave
+}
+
+function buildChartAndNameFields(
+  context: ImportContext,
+): Pick<
+  ImportedRelease,
+  'declaredChart' | 'targetMinor' | 'compatibleMinors' | 'release' | 'exactChartVersion' | 'unsupportedMinor'
+> {
+  const { vcluster, overrides, knownSettings } = context
+  const { supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
+  const { chart, release: nameAndNamespace } = vcluster.release
+  return {
+    declaredChart:
+      supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
+    targetMinor: overrides.targetMinor,
+    compatibleMinors: listFittingMinors(overrides.values, knownSettings),
+    release: nameAndNamespace,
+    // This is the version of the chart that the text installs, even if that is a wrapper chart.
+    exactChartVersion: parseExactChartVersion(chart.version),
+    ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
+  }
+}
+
+function buildInstallerFields(
+  context: ImportContext,
+): Pick<ImportedRelease, 'installer' | 'hasUnknownInputs' | 'definition' | 'wrapperKey' | 'file'> {
+  const { release, subchart } = context.vcluster
+  return {
+    installer: release.installer ?? null,
+    ...(canOtherProgramChangeValues(release) && { hasUnknownInputs: true }),
+    definition: release.definition,
+    ...(subchart && { wrapperKey: subchart.path[0] }),
+    file: installerFileKinds.has(release.kind) ? context.input.text : null,
+  }
+}
+
+/**
+ * Checks whether Helm may get more than the imported values, from a program that is not one of the installers
+ * that we know.
+ */
+function canOtherProgramChangeValues(release: FoundRelease): boolean {
+  if (release.installer) return false
+  const isFromHelmfileOrSimilarTool = release.kind === 'helm-chart'
+  const isCommandWithExtraOptions = release.hasOtherOptions === true
+  if (isFromHelmfileOrSimilarTool || isCommandWithExtraOptions) return true
+  // Another tool must fill in the placeholders of a values file.
+  return release.kind === 'values' && findPlaceholderPaths(release.values).length > 0
+}
+
+function buildPositionFields(
+  context: ImportContext,
+): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
+  const { release } = context.vcluster
+  const usesLegacyNames = context.overrides.convertedFromDistro !== null
+  // Converted values are not in the text as they are, although the locator can still find them by their old
+  // names.
+  const valuesOrigin = usesLegacyNames ? null : release.valuesOrigin
+  return {
+    valuesOrigin,
+    locateValue: locateValues(release.valuesOrigin, {
+      usesLegacyNames,
+      nonYamlLocator: release.locateNonYamlValue,
+    }),
+    findSpelling: createOriginScalarReader(valuesOrigin),
+  }
+}
+
+function buildValuesFileFields({
+  input,
+  vcluster,
+}: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
+  if (!vcluster.release.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
+  // The values file of a wrapper chart cannot be passed to the vCluster chart.
+  return {
+    isValuesFile: !vcluster.subchart,
+    syntaxDefects: [...input.pasteProblems, ...input.helmYamlProblems],
+  }
+}
+
+async function collectNotes(context: ImportContext): Promise<readonly ImportNote[]> {
+  const { input, vcluster, overrides, knownSettings } = context
+  const { outerRelease, subchart, chartVersion } = vcluster
+  const { values, targetMinor } = overrides
+  const conversionMinor = overrides.convertedFromDistro === null ? null : targetMinor
+  const templateNotes = outerRelease.isValuesFile ? [] : noteTemplateActions(outerRelease.valuesOrigin)
+  return [
+    ...listRepairNotes(input),
+    ...listSourceNotes(outerRelease, subchart),
+    ...listUnsupportedVersionNotes(chartVersion, conversionMinor),
+    ...listDuplicateKeyNotes(outerRelease),
+    ...templateNotes,
+    ...noteUncertainBackingStore([...outerRelease.notes, ...templateNotes], values),
+    ...(await listNewerPatchNotes(chartVersion)),
+    ...overrides.notes,
+    ...listUnknownKeyNotes(values, knownSettings, targetMinor),
+  ]
+}
+
+function listRepairNotes({ pasteProblems, helmYamlProblems }: RepairedInput): readonly ImportNote[] {
+  const messages = [...pasteProblems, ...helmYamlProblems].map(({ message }) => message)
+  if (pasteProblems.length > 0) messages.push(t`This was repaired before the text was read.`)
+  return messages.map((message) => createCautionNote(message))
+}
+
+/**
+ * Reports the objects from which values were taken, such as ConfigMaps. Only those from other files are
+ * listed.
+ */
+function buildReferencedObjectFields(
+  context: ImportContext,
+): Pick<ImportedRelease, 'usedObjects' | 'hasValuesFromSecret'> {
+  const sourceObjects = context.vcluster.release.valuesSourceObjects ?? []
+  const objectsFromOtherFiles = context.options.objectsFromOtherFiles ?? []
+  return {
+    usedObjects: sourceObjects.filter((object) => objectsFromOtherFiles.includes(object)),
+    hasValuesFromSecret: sourceObjects.some(({ kind }) => kind === 'Secret'),
+  }
+}

@@ -1,0 +1,138 @@
+import { t } from '../../../i18n/index.ts'
+import { findSimilarName } from '../../chart/catalog/fields.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { compareMinors } from '../../text/formats/minor.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
+import { formatPath, getAtPath } from '../../text/values/tree.ts'
+import { type SettingKey, walkSettingKeys } from '../../text/values/walk-keys.ts'
+import { isLegacyKey } from './legacy/legacy-format.ts'
+import { existsInMinor, findSettingLifetimes } from './minors.ts'
+import type { ImportNote } from './result.ts'
+import { findCurrentPathForLegacyKey, detectValuesFormat } from './values-format.ts'
+
+// Explains the keys of imported values that a chart version does not have. Such a key belongs to another
+// version, comes from the legacy format before 0.20, or is a typo.
+
+/** The chart version against which the keys are checked. */
+interface TargetChart {
+  readonly minor: string
+  /** All settings since 0.20. Each node has the first and the last minor version with that setting. */
+  readonly knownSettings: KnownSettingsTree
+}
+
+/** Nobody reads more notes than this. */
+const maxNotes = 100
+/** In the tree of known settings, this name stands for any key of a map. */
+const wildcardName = '*'
+
+/**
+ * Returns a note for each key that a minor version lacks, with a suggestion or the version that added or
+ * removed it. The keys stay in the values.
+ */
+export function listUnknownKeyNotes(
+  values: JsonObject,
+  knownSettings: KnownSettingsTree,
+  minor: string,
+): readonly ImportNote[] {
+  const chart: TargetChart = { minor, knownSettings }
+  const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'present'
+  const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
+  // The walk only descends into known keys, so an unknown section gets a single note.
+  const visitedKeys = walkSettingKeys(values, knownSettings, isKnown)
+  const notes: ImportNote[] = []
+  for (const key of visitedKeys) {
+    if (isKnown(key)) continue
+    if (notes.length === maxNotes) {
+      notes.push({ kind: 'unknown', path: [], message: t`There are more unknown keys than listed here.` })
+      break
+    }
+    const message = explainUnknownKey(key, getAtPath(values, key.path) ?? null, chart)
+    const note: ImportNote = { kind: 'unknown', path: key.path, message }
+    const isAboutLegacyKey = isCurrentFormat && isRenamedLegacyKey(key, chart)
+    notes.push(isAboutLegacyKey ? { ...note, isAboutLegacyKey } : note)
+  }
+  return notes
+}
+
+/**
+ * Checks whether a key exists only in the legacy format, and the chart has its setting under another path.
+ */
+function isRenamedLegacyKey({ node, path }: SettingKey, chart: TargetChart): boolean {
+  return !node && findReplacementPath(path, chart) !== null
+}
+
+/**
+ * Returns the path that replaces a legacy key in the chart, or null if there is none or the key is not a
+ * legacy one.
+ */
+function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart): Path | null {
+  if (!isLegacyKey(path)) return null
+  const existsInChart = (newPath: Path): boolean =>
+    existsInMinor(findSettingLifetimes(knownSettings, newPath), minor)
+  return findCurrentPathForLegacyKey(path, existsInChart)
+}
+
+function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
+  const { minor } = chart
+  const setting = key.node
+  if (!setting?.data) return explainTypoOrLegacyKey(key, chart)
+  const firstMinor = setting.data.first
+  const lastMinor = setting.data.last ?? ''
+  const wasRemoved = compareMinors(minor, firstMinor) >= 0
+  if (wasRemoved) return t`Chart ${minor} no longer has this setting; ${lastMinor} is the last with it.`
+
+  const sentences = [t`Chart ${minor} does not have this setting yet; ${firstMinor} is the first with it.`]
+  const newerChild = findNewestChildSetting(value, setting, firstMinor)
+  if (newerChild) {
+    const childPath = formatPath([...key.path, ...newerChild.relativePath])
+    sentences.push(t`${childPath} needs ${newerChild.firstMinor}.`)
+  }
+  return sentences.join(' ')
+}
+
+/**
+ * Finds the setting in a section's values that needs the newest chart. Returns null if none was added later
+ * than the section itself.
+ */
+function findNewestChildSetting(
+  sectionValues: Json,
+  section: KnownSettingsTree,
+  sectionFirstMinor: string,
+): { relativePath: Path; firstMinor: string } | null {
+  let newestChild = null
+  let newestMinor = sectionFirstMinor
+  for (const child of walkSettingKeys(sectionValues, section)) {
+    const firstMinor = child.node?.data?.first
+    if (firstMinor && compareMinors(firstMinor, newestMinor) > 0) {
+      newestChild = { relativePath: child.path, firstMinor }
+      newestMinor = firstMinor
+    }
+  }
+  return newestChild
+}
+
+/** Explains a key that no chart version since 0.20 has. */
+function explainTypoOrLegacyKey(key: SettingKey, chart: TargetChart): string {
+  const replacementPath = findReplacementPath(key.path, chart)
+  if (replacementPath)
+    return t`This is the format before 0.20; the setting is now ${formatPath(replacementPath)}.`
+  const similarName = findSimilarSiblingName(key, chart.minor)
+  if (similarName !== null) {
+    const suggestion = t`Did you mean "${similarName}"?`
+    return [t`No chart version has this setting.`, suggestion].join(' ')
+  }
+  return isLegacyKey(key.path)
+    ? t`This is the format before 0.20, and later charts do not have this setting.`
+    : t`No chart version has this setting.`
+}
+
+/**
+ * Finds the setting in the same section that a mistyped key probably means. Returns null if none is similar.
+ */
+function findSimilarSiblingName({ path, parent }: SettingKey, minor: string): string | null {
+  const siblingNames: string[] = []
+  for (const [name, setting] of parent.children) {
+    if (name !== wildcardName && existsInMinor(setting, minor)) siblingNames.push(name)
+  }
+  return findSimilarName(path.at(-1) ?? '', siblingNames)
+}
