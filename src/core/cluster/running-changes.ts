@@ -20,157 +20,212 @@ import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/re
 import { resolveDeploymentMode } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
-// It renders the chart twice, with the running values (`from`) and with the new ones (`to`), and compares the
-// results.
+// It renders the chart twice, with the running values and with the new ones, and compares the results.
+// `fastEncodings` is optional everywhere, and only speeds up the rendering.
 
-function toRenderedRelease(
+/** Caches the rendered running release, which most edits do not affect. */
+const runningReleaseCache = new WeakMap<
+  RunningReleaseState,
+  { readonly config: Config; readonly release: RenderedRelease }
+>()
+
+/**
+ * Caches the upgrades to intermediate versions for each running release, which most edits do not affect
+ * either.
+ */
+const upgradeCache = new WeakMap<
+  RenderedRelease,
+  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
+>()
+
+/**
+ * Returns the effects of the config on the running virtual cluster, or null if there is none or its chart is
+ * not loaded.
+ * @param renderedConfig the result of `renderConfig`, if the caller already has it
+ * @param followsUpgradePlan whether the user upgrades one minor version at a time, instead of directly
+ */
+export function analyseRunningChanges(
   config: Config,
-  { catalog, effectiveValues, rejections, renderResult }: RenderedConfig,
+  loadedChart: LoadedChart,
+  fastEncodings?: FastEncodings,
+  renderedConfig?: RenderedConfig,
+  followsUpgradePlan = false,
+): ChangeAnalysis | null {
+  const renderedRunningRelease = renderRunningRelease(config, loadedChart, fastEncodings)
+  if (!renderedRunningRelease) return null
+  const newRelease = toRenderedRelease(
+    config,
+    renderedConfig ?? renderConfig(config, loadedChart, fastEncodings),
+  )
+  const runningRelease = adoptDeploymentMode(renderedRunningRelease, newRelease)
+  const effects = followsUpgradePlan
+    ? listStepwiseUpgradeEffects(
+        runningRelease,
+        newRelease,
+        buildUpgradeCharts(config, loadedChart, newRelease, fastEncodings),
+      )
+    : listChangeEffects(runningRelease, newRelease)
+  const comparison = { runningRelease, newRelease, effects, hasMissingValues: isChangeImpactUnknown(config) }
+  return {
+    ...comparison,
+    chart: loadedChart,
+    render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
+    describeWorstEffect: createLazyHeadline(comparison),
+  }
+}
+
+/** Renders a config so that it can be compared with another one. */
+export function renderReleaseForComparison(
+  config: Config,
+  loadedChart: LoadedChart,
+  fastEncodings?: FastEncodings,
 ): RenderedRelease {
+  return toRenderedRelease(config, renderConfig(config, loadedChart, fastEncodings))
+}
+
+/**
+ * Renders `overrides` with the patch version of `loadedChart`. Within the minor version that is running,
+ * rendering would otherwise switch to the running patch version.
+ */
+export function renderReleaseWithExactChart(
+  config: Config,
+  loadedChart: LoadedChart,
+  overrides: JsonObject,
+  fastEncodings?: FastEncodings,
+): RenderedRelease {
+  const cluster = choosePatchVersion(config.cluster, 'loaded')
+  const configToRender = { ...config, cluster, chart: loadedChart.catalog.minor, overrides }
+  return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
+}
+
+/**
+ * Decides which patch version is rendered while the minor version stays the same. The config stores this as
+ * `isPatched`: whether the user wants to leave the running patch version.
+ */
+function choosePatchVersion(
+  cluster: Config['cluster'],
+  patchVersion: 'running' | 'loaded',
+): Config['cluster'] {
+  if (!cluster.previous) return cluster
+  return { ...cluster, previous: { ...cluster.previous, isPatched: patchVersion === 'loaded' } }
+}
+
+function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
+  const { catalog, effectiveValues, rejections, renderResult } = renderedConfig
+  const hasRenderingFailed = renderResult && !renderResult.ok
   return {
     catalog,
     overrides: config.overrides,
     effective: effectiveValues,
     topology: deriveTopology(effectiveValues, catalog.minor),
     manifests: renderResult?.ok ? renderResult.manifests : [],
-    helmRejections: renderResult?.ok === false ? [renderResult] : rejections,
+    helmRejections: hasRenderingFailed ? [renderResult] : rejections,
     deploymentMode: resolveDeploymentMode(config) ?? undefined,
     firstInstalledMinor: null,
     isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }
 }
 
-/** Renders a config so that it can be compared with another one. */
-export const renderReleaseForComparison = (
-  config: Config,
-  loadedChart: LoadedChart,
-  codec?: FastEncodings,
-): RenderedRelease => toRenderedRelease(config, renderConfig(config, loadedChart, codec))
-
-/** Caches the rendered running release, which most edits do not affect. */
-const runningReleaseCache = new WeakMap<
-  RunningReleaseState,
-  { readonly config: Config; readonly state: RenderedRelease }
->()
-
 /**
- * Renders the running release with the name and host of the config. Returns null if there is none, or its
- * chart is not loaded.
+ * Renders the running values with the release name and host cluster of the config. Returns null if nothing is
+ * running, or its chart is not loaded.
  */
 function renderRunningRelease(
   config: Config,
   loadedChart: LoadedChart,
-  codec?: FastEncodings,
+  fastEncodings?: FastEncodings,
 ): RenderedRelease | null {
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
-  // `running` is the chart of the running release, loaded in addition if its version differs.
-  const runningChart = previous.chart === loadedChart.catalog.minor ? loadedChart : loadedChart.runningChart
-  if (runningChart?.catalog.minor !== previous.chart) return null
+  const { chart: runningMinor, values: runningValues, created: firstInstalledMinor = null } = previous
+  const runningChart = runningMinor === loadedChart.catalog.minor ? loadedChart : loadedChart.runningChart
+  if (runningChart?.catalog.minor !== runningMinor) return null
+
   const cached = runningReleaseCache.get(previous)
-  if (cached?.config.release === config.release && cached.config.cluster.kubeVersion === kubeVersion)
-    return cached.state
-  // `isPatched: false` selects the patch release that is running, not the latest one.
-  const cluster = { ...config.cluster, previous: { ...previous, isPatched: false } }
-  const runningConfig = { ...config, cluster, chart: previous.chart, overrides: previous.values }
-  const state = {
-    ...renderReleaseForComparison(runningConfig, runningChart, codec),
-    firstInstalledMinor: previous.created ?? null,
+  const isCacheValid =
+    cached?.config.release === config.release && cached.config.cluster.kubeVersion === kubeVersion
+  if (isCacheValid) return cached.release
+
+  const cluster = choosePatchVersion(config.cluster, 'running')
+  const runningConfig = { ...config, cluster, chart: runningMinor, overrides: runningValues }
+  const release = {
+    ...renderReleaseForComparison(runningConfig, runningChart, fastEncodings),
+    firstInstalledMinor,
   }
-  runningReleaseCache.set(previous, { config, state })
-  return state
-}
-
-/** Renders `overrides` with exactly this chart, regardless of the patch release that is running. */
-export function renderReleaseWithExactChart(
-  config: Config,
-  chart: LoadedChart,
-  overrides: JsonObject,
-  codec?: FastEncodings,
-): RenderedRelease {
-  const { previous } = config.cluster
-  // With `isPatched`, rendering does not switch to the patch release that is running.
-  const cluster = { ...config.cluster, previous: previous && { ...previous, isPatched: true } }
-  return renderReleaseForComparison(
-    { ...config, cluster, chart: chart.catalog.minor, overrides },
-    chart,
-    codec,
-  )
-}
-
-/** Cache for the intermediate versions, which most edits do not affect either. */
-const upgradeCache = new WeakMap<
-  RenderedRelease,
-  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
->()
-
-/** Lists the combined effects of upgrading one minor version at a time, as the upgrade plan does. */
-function listPlannedEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  charts: UpgradeCharts,
-): readonly ChangeEffect[] {
-  const key = buildIntermediateCacheKey(to)
-  const cached = upgradeCache.get(from)
-  const upgrades = cached?.key === key ? cached.upgrades : planIntermediateUpgrades(from, to, charts)
-  upgradeCache.set(from, { key, upgrades })
-  return sumEffectsOfUpgradePath(from, upgrades, to)
+  runningReleaseCache.set(previous, { config, release })
+  return release
 }
 
 /**
- * Returns the effects of the config on the running virtual cluster, or null if there is none or its chart is
- * not loaded. With `hasPlan`, the effects are those of upgrading one minor version at a time.
+ * A cluster on the Docker driver is often created without values, so that only the new values reveal how it
+ * runs. If the modes agree, the same object is returned, because it is a key of `upgradeCache`.
  */
-export function analyseRunningChanges(
+function adoptDeploymentMode(
+  runningRelease: RenderedRelease,
+  { deploymentMode }: RenderedRelease,
+): RenderedRelease {
+  return runningRelease.deploymentMode === deploymentMode
+    ? runningRelease
+    : { ...runningRelease, deploymentMode }
+}
+
+/**
+ * Provides the charts of the intermediate versions, each rendered in the deployment mode of the new release.
+ */
+function buildUpgradeCharts(
   config: Config,
   loadedChart: LoadedChart,
-  codec?: FastEncodings,
-  renderedConfig?: RenderedConfig,
-  hasPlan = false,
-): ChangeAnalysis | null {
-  const runningRelease = renderRunningRelease(config, loadedChart, codec)
-  if (!runningRelease) return null
-  const rendered = renderedConfig ?? renderConfig(config, loadedChart, codec)
-  const to = toRenderedRelease(config, rendered)
-  // The new values may be the first to show the deployment mode.
-  const from =
-    runningRelease.deploymentMode === to.deploymentMode
-      ? runningRelease
-      : { ...runningRelease, deploymentMode: to.deploymentMode }
-  const render = (overrides: JsonObject): RenderedRelease =>
-    renderReleaseForComparison({ ...config, overrides }, loadedChart, codec)
-  const effects = hasPlan
-    ? listPlannedEffects(from, to, {
-        chart: loadedChart,
-        render: (chart, overrides) => ({
-          ...renderReleaseWithExactChart(config, chart, overrides, codec),
-          deploymentMode: to.deploymentMode,
-        }),
-      })
-    : listChangeEffects(from, to)
-  const isUnknown = isChangeImpactUnknown(config)
-  let cachedHeadline: WorstEffectTexts | null = null
+  { deploymentMode }: RenderedRelease,
+  fastEncodings?: FastEncodings,
+): UpgradeCharts {
   return {
-    runningRelease: from,
-    newRelease: to,
-    effects,
-    hasMissingValues: isUnknown,
     chart: loadedChart,
-    render,
-    describeWorstEffect: () => {
-      // If values are missing, an error in the remaining ones still holds. A milder verdict could be wrong.
-      if (isUnknown && effects.every(({ severity }) => severity !== 'error'))
-        return {
-          title: t`The effect on the running cluster is unknown.`,
-          shortTitle: t`Effect unknown`,
-          detail: '',
-        }
-      cachedHeadline ??= buildChangeHeadline(
-        buildChangeRows(from, to, effects),
-        effects,
-        countUpgrades(from, to, effects),
-      )
-      return cachedHeadline
-    },
+    render: (intermediateChart, overrides) => ({
+      ...renderReleaseWithExactChart(config, intermediateChart, overrides, fastEncodings),
+      deploymentMode,
+    }),
+  }
+}
+
+/** Lists the combined effects of upgrading one minor version at a time, as the upgrade plan does. */
+function listStepwiseUpgradeEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  charts: UpgradeCharts,
+): readonly ChangeEffect[] {
+  const key = buildIntermediateCacheKey(newRelease)
+  const cached = upgradeCache.get(runningRelease)
+  const upgrades =
+    cached?.key === key ? cached.upgrades : planIntermediateUpgrades(runningRelease, newRelease, charts)
+  upgradeCache.set(runningRelease, { key, upgrades })
+  return sumEffectsOfUpgradePath(runningRelease, upgrades, newRelease)
+}
+
+/**
+ * Returns a function that describes the worst effect. The headline is computed on the first call, and then
+ * reused.
+ */
+function createLazyHeadline(
+  comparison: Pick<ChangeAnalysis, 'runningRelease' | 'newRelease' | 'effects' | 'hasMissingValues'>,
+): () => WorstEffectTexts {
+  const { runningRelease, newRelease, effects, hasMissingValues } = comparison
+  let headline: WorstEffectTexts | null = null
+  return () => {
+    // We may know only a part of the old or new values. An error that we find in that part is still an error,
+    // but a milder result could be wrong.
+    const hasError = effects.some(({ severity }) => severity === 'error')
+    if (hasMissingValues && !hasError) {
+      return {
+        title: t`The effect on the running cluster is unknown.`,
+        shortTitle: t`Effect unknown`,
+        detail: '',
+      }
+    }
+    headline ??= buildChangeHeadline(
+      buildChangeRows(runningRelease, newRelease, effects),
+      effects,
+      countUpgrades(runningRelease, newRelease, effects),
+    )
+    return headline
   }
 }

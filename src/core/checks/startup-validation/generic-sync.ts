@@ -12,91 +12,126 @@ import {
 import { missingSettingMessage, notAllowedValueMessage, usedTwiceMessage } from './wording.ts'
 
 // Repeats the checks of `experimental.genericSync` that the vCluster control plane runs at startup. Each
-// rejection is a value that would make it exit. `minor` is the chart's minor version: 27 for 0.27.
+// rejection is a value that would make it exit.
 
-const root = 'experimental.genericSync'
-const sections = ['export', 'import', 'hooks.hostToVirtual', 'hooks.virtualToHost']
-const verbs = ['get', 'list', 'create', 'update', 'patch', 'watch', 'delete', 'deletecollection']
+const genericSyncPath = 'experimental.genericSync'
 
-/** Operations of a patch, and whether they need `fromPath` (true), reject it (false) or allow both (null). */
-const operations: ReadonlyMap<string, boolean | null> = new Map([
-  ['remove', false],
-  ['replace', false],
-  ['add', false],
-  ['copyFromObject', true],
-  ['rewriteName', null],
-  ['rewriteLabelKey', null],
-  ['rewriteLabelSelector', null],
-  ['rewriteLabelExpressionsSelector', null],
+/** The lists below `experimental.genericSync`, in which each item describes one kind of resource. */
+const resourceLists = ['export', 'import', 'hooks.hostToVirtual', 'hooks.virtualToHost']
+const hookVerbs = ['get', 'list', 'create', 'update', 'patch', 'watch', 'delete', 'deletecollection']
+
+/** The operations of a patch, and whether each takes the field `fromPath`. */
+const fromPathUsageByOperation: ReadonlyMap<string, 'required' | 'forbidden' | 'optional'> = new Map([
+  ['remove', 'forbidden'],
+  ['replace', 'forbidden'],
+  ['add', 'forbidden'],
+  ['copyFromObject', 'required'],
+  ['rewriteName', 'optional'],
+  ['rewriteLabelKey', 'optional'],
+  ['rewriteLabelSelector', 'optional'],
+  ['rewriteLabelExpressionsSelector', 'optional'],
 ])
 
-const isUsed = (values: JsonObject): boolean =>
-  sections.some((section) => read.list(values, splitDottedPath(`${root}.${section}`)).length > 0)
+/** Chart 0.28 removed the generic sync. */
+const lastMinorWithGenericSync = 27
+const lastMinorWithImports = 25
+const firstMinorRejectingCustomResources = 23
+const firstMinorRejectingNamespaceSync = 26
 
-/** Checks the generic sync, which 0.28 removed. */
-export function* checkGenericSync({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  if (chartMinor > 27 || !isUsed(values)) return
-  const path = splitDottedPath(root)
-  const customResourcePaths = ['toHost', 'fromHost'].map((side) =>
-    splitDottedPath(`sync.${side}.customResources`),
-  )
-  if (
-    chartMinor >= 23 &&
-    customResourcePaths.some((resourcePath) => Object.keys(read.object(values, resourcePath)).length > 0)
-  )
-    yield { path, message: describeConflict('sync.*.customResources') }
-  if (chartMinor >= 26 && isSectionEnabled(values, 'sync.toHost.namespaces'))
-    yield { path, message: describeConflict('sync.toHost.namespaces') }
-  yield* checkResources(values)
-  for (const section of sections)
-    for (const [patchPath, patch] of ['patches', 'reversePatches'].flatMap((key) =>
-      findSettingEntries(values, `${root}.${section}.[].${key}.[]`),
-    )) {
-      const message = findPatchFault(patch)
-      if (message !== null) yield { path: patchPath, message }
-    }
-  for (const [verbPath, verb] of findSettingEntries(values, `${root}.hooks.*.[].verbs.[]`))
-    if (!verbs.includes(convertScalarToText(verb)))
-      yield { path: verbPath, message: notAllowedValueMessage(convertScalarToText(verb), verbs) }
-  yield* checkImports({ values, chartMinor })
+export function* checkGenericSync(input: StartupInput): Generator<StartupRejection> {
+  const { values, chartMinor } = input
+  if (chartMinor > lastMinorWithGenericSync || !usesGenericSync(values)) return
+  yield* checkConflictingSyncs(input)
+  yield* checkResourceKinds(values)
+  for (const listName of resourceLists) {
+    yield* checkPatches(values, `${genericSyncPath}.${listName}.[].patches.[]`)
+    yield* checkPatches(values, `${genericSyncPath}.${listName}.[].reversePatches.[]`)
+  }
+  yield* checkHookVerbs(values)
+  yield* checkImports(input)
 }
 
-const describeConflict = (other: string): string =>
-  t`The generic sync cannot be combined with ${other}: remove one of them.`
+function usesGenericSync(values: JsonObject): boolean {
+  return resourceLists.some(
+    (listName) => read.list(values, splitDottedPath(`${genericSyncPath}.${listName}`)).length > 0,
+  )
+}
 
-function* checkResources(values: JsonObject): Generator<StartupRejection> {
-  for (const section of ['export', 'import']) {
+function* checkConflictingSyncs({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  const path = splitDottedPath(genericSyncPath)
+  if (chartMinor >= firstMinorRejectingCustomResources && hasCustomResources(values)) {
+    yield { path, message: describeConflict('sync.*.customResources') }
+  }
+  if (chartMinor >= firstMinorRejectingNamespaceSync && isSectionEnabled(values, 'sync.toHost.namespaces')) {
+    yield { path, message: describeConflict('sync.toHost.namespaces') }
+  }
+}
+
+function hasCustomResources(values: JsonObject): boolean {
+  return ['toHost', 'fromHost'].some((direction) => {
+    const customResources = read.object(values, splitDottedPath(`sync.${direction}.customResources`))
+    return Object.keys(customResources).length > 0
+  })
+}
+
+function describeConflict(otherSetting: string): string {
+  return t`The generic sync cannot be combined with ${otherSetting}: remove one of them.`
+}
+
+/** Each export and import needs an API version and a kind, which may occur only once in its list. */
+function* checkResourceKinds(values: JsonObject): Generator<StartupRejection> {
+  for (const listName of ['export', 'import']) {
     const seenKinds = new Set<string>()
-    for (const [path, item] of findSettingEntries(values, `${root}.${section}.[]`)) {
-      const missingKey = ['apiVersion', 'kind'].find((key) => readScalarAtDottedPath(item, key) === '')
-      const name = `${readScalarAtDottedPath(item, 'apiVersion')} ${readScalarAtDottedPath(item, 'kind')}`
-      if (missingKey !== undefined) yield { path, message: missingSettingMessage(missingKey) }
-      else if (seenKinds.has(name)) yield { path, message: usedTwiceMessage(name) }
-      seenKinds.add(name)
+    for (const [path, resource] of findSettingEntries(values, `${genericSyncPath}.${listName}.[]`)) {
+      const apiVersion = readScalarAtDottedPath(resource, 'apiVersion')
+      const kind = readScalarAtDottedPath(resource, 'kind')
+      const versionedKind = `${apiVersion} ${kind}`
+      if (apiVersion === '') yield { path, message: missingSettingMessage('apiVersion') }
+      else if (kind === '') yield { path, message: missingSettingMessage('kind') }
+      else if (seenKinds.has(versionedKind)) yield { path, message: usedTwiceMessage(versionedKind) }
+      seenKinds.add(versionedKind)
     }
   }
 }
 
-function findPatchFault(patch: Json): string | null {
+/** Checks the patches at a dotted path, in which `[]` stands for every item of a list. */
+function* checkPatches(values: JsonObject, pathPattern: string): Generator<StartupRejection> {
+  for (const [path, patch] of findSettingEntries(values, pathPattern)) {
+    const message = describeInvalidPatch(patch)
+    if (message !== null) yield { path, message }
+  }
+}
+
+/** Returns null if the patch is valid. */
+function describeInvalidPatch(patch: Json): string | null {
   const operation = readScalarAtDottedPath(patch, 'op')
-  const needsFromPath = operations.get(operation)
-  if (needsFromPath === undefined) return notAllowedValueMessage(operation, [...operations.keys()])
-  if (needsFromPath === null || needsFromPath === (readScalarAtDottedPath(patch, 'fromPath') !== ''))
-    return null
-  return needsFromPath
-    ? missingSettingMessage('fromPath')
-    : t`Remove fromPath: the operation ${operation} does not use it.`
+  const fromPathUsage = fromPathUsageByOperation.get(operation)
+  if (fromPathUsage === undefined)
+    return notAllowedValueMessage(operation, [...fromPathUsageByOperation.keys()])
+  const hasFromPath = readScalarAtDottedPath(patch, 'fromPath') !== ''
+  if (fromPathUsage === 'required' && !hasFromPath) return missingSettingMessage('fromPath')
+  if (fromPathUsage === 'forbidden' && hasFromPath) {
+    return t`Remove fromPath: the operation ${operation} does not use it.`
+  }
+  return null
+}
+
+function* checkHookVerbs(values: JsonObject): Generator<StartupRejection> {
+  for (const [path, value] of findSettingEntries(values, `${genericSyncPath}.hooks.*.[].verbs.[]`)) {
+    const verb = convertScalarToText(value)
+    if (!hookVerbs.includes(verb)) yield { path, message: notAllowedValueMessage(verb, hookVerbs) }
+  }
 }
 
 /** The control plane checks imports only after its API is available, and not with private nodes. */
-function* checkImports({
-  values,
-  chartMinor,
-}: Pick<StartupInput, 'values' | 'chartMinor'>): Generator<StartupRejection> {
-  const path = splitDottedPath(`${root}.import`)
-  if (read.list(values, path).length === 0 || isSectionEnabled(values, 'privateNodes')) return
-  const needs = [splitDottedPath('experimental.multiNamespaceMode')]
-  if (chartMinor > 25) yield { path, message: t`Imports do not work in this version: remove them.` }
-  else if (!isSectionEnabled(values, 'experimental.multiNamespaceMode'))
-    yield { path, relatedPaths: needs, message: t`Imports need experimental.multiNamespaceMode: enable it.` }
+function* checkImports({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  const path = splitDottedPath(`${genericSyncPath}.import`)
+  const hasImports = read.list(values, path).length > 0
+  if (!hasImports || isSectionEnabled(values, 'privateNodes')) return
+  if (chartMinor > lastMinorWithImports) {
+    yield { path, message: t`Imports do not work in this version: remove them.` }
+  } else if (!isSectionEnabled(values, 'experimental.multiNamespaceMode')) {
+    const relatedPaths = [splitDottedPath('experimental.multiNamespaceMode')]
+    yield { path, relatedPaths, message: t`Imports need experimental.multiNamespaceMode: enable it.` }
+  }
 }

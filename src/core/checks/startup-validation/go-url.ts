@@ -1,63 +1,126 @@
 import { isIpAddressForGo } from './grammars.ts'
 
-/**
- * Checks whether Go's `net/url`, which the vCluster control plane uses, can parse a text. It accepts nearly
- * everything: relative paths, missing hosts, unknown schemes. Since Go 1.26 (vCluster 0.35), the host of a
- * web address can have only one colon.
- */
-export function isGoUrl(text: string, minor: number): boolean {
-  // A URL is `scheme://authority/path?query#fragment`, and is taken apart from the outside in.
-  const hashIndex = text.indexOf('#')
-  const withoutFragment = hashIndex < 0 ? text : text.slice(0, hashIndex)
-  if (hasControlCharacter(withoutFragment) || (hashIndex >= 0 && hasBadEscape(text.slice(hashIndex + 1))))
-    return false
-  if (withoutFragment === '*') return true
-  const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(withoutFragment)?.[1]
-  if (scheme === undefined && withoutFragment.startsWith(':')) return false
-  const [afterScheme = ''] = (
-    scheme === undefined ? withoutFragment : withoutFragment.slice(scheme.length + 1)
-  ).split('?')
-  // `mailto:me` or a relative path, whose first segment must have no colon.
-  if (!afterScheme.startsWith('/'))
-    return scheme !== undefined || !(afterScheme.split('/')[0] ?? '').includes(':')
-  // An absolute path without a host.
-  if (!afterScheme.startsWith('//') || (scheme === undefined && afterScheme.startsWith('///')))
-    return !hasBadEscape(afterScheme)
-  const [authority = ''] = afterScheme.slice(2).split('/')
-  const isStrict = minor >= 35 && /^https?$/i.test(scheme ?? '')
-  return isAuthority(authority, isStrict) && !hasBadEscape(afterScheme.slice(2 + authority.length))
-}
+// The vCluster control plane parses URLs with Go's `net/url`. This file repeats the checks of that parser,
+// which accepts nearly everything: relative paths, missing hosts and unknown schemes.
 
-/** Checks `user@host:port`. With `isStrict`, the port begins at the first colon instead of the last. */
-function isAuthority(text: string, isStrict: boolean): boolean {
-  const atSignIndex = text.lastIndexOf('@')
-  const user = text.slice(0, Math.max(atSignIndex, 0))
-  if (!/^[A-Za-z0-9\-._~:!$&'()*+,;=%@]*$/.test(user) || hasBadEscape(user)) return false
-  const host = text.slice(atSignIndex + 1)
-  const bracketIndex = host.lastIndexOf('[')
-  if (bracketIndex > 0) return false
-  if (bracketIndex === 0) return isBracketedIpv6(host)
-  const colonIndex = isStrict ? host.indexOf(':') : host.lastIndexOf(':')
-  return (colonIndex < 0 || /^:\d*$/.test(host.slice(colonIndex))) && !hasBadHostText(host)
-}
+/** vCluster 0.35 is built with Go 1.26, in which the host of an HTTP or HTTPS URL can have only one colon. */
+const firstChartMinorWithColonLimit = 35
 
-/** Checks `[::1]:443`. The address may have a zone after `%25`, an escaped percent sign. */
-function isBracketedIpv6(host: string): boolean {
-  const closingIndex = host.lastIndexOf(']')
-  const [address = '', zone] = host.slice(1, closingIndex).split('%25')
-  const isIPv6 = address.includes(':') && isIpAddressForGo(address)
-  return closingIndex > 0 && /^(?::\d*)?$/.test(host.slice(closingIndex + 1)) && zone !== '' && isIPv6
-}
+/** Matches `https:` at the start of a URL. */
+const schemePattern = /^(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):/
+const httpSchemePattern = /^https?$/i
+
+/** Matches the part before the `@` of an authority, such as `user:password`. */
+const userInfoPattern = /^[A-Za-z0-9\-._~:!$&'()*+,;=%@]*$/
+
+/** Matches `:443`, a colon alone, and the empty text. */
+const optionalPortPattern = /^(?::\d*)?$/
 
 // oxlint-disable-next-line no-control-regex
-const hasControlCharacter = (text: string): boolean => /[\u0000-\u001F\u007F]/.test(text)
+const controlCharacterPattern = /[\u0000-\u001F\u007F]/
 
-const hasBadEscape = (text: string): boolean => /%(?![0-9A-Fa-f]{2})/.test(text)
+/** Matches a percent sign without two hexadecimal digits, as in `%zz`. */
+const brokenEscapePattern = /%(?![0-9A-Fa-f]{2})/
+
+/** Matches an escaped ASCII character such as `%20`, except for `%25`, the percent sign itself. */
+const escapedAsciiPattern = /%(?!25)[0-7]/
+
+/** Matches a character that no host may contain, such as a space or a backslash. */
+const forbiddenHostCharacterPattern = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\u0080-\uFFFF]/
 
 /**
- * A host may escape only non-ASCII bytes and the percent sign, and may contain only the listed characters.
+ * Checks a URL of the form `scheme://authority/path?query#fragment`, in which every part is optional. The
+ * chart version decides which version of Go parses it.
  */
-const hasBadHostText = (text: string): boolean =>
-  hasBadEscape(text) ||
-  /%(?!25)[0-7]/.test(text) ||
-  /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\u0080-\uFFFF]/.test(text)
+export function isGoUrl(url: string, chartMinor: number): boolean {
+  const { before: urlWithoutFragment, after: fragment } = splitAtFirst(url, '#')
+  if (controlCharacterPattern.test(urlWithoutFragment) || brokenEscapePattern.test(fragment)) return false
+  if (urlWithoutFragment === '*') return true
+
+  // Go does not check the query any further.
+  const urlWithoutQuery = splitAtFirst(urlWithoutFragment, '?').before
+  const scheme = schemePattern.exec(urlWithoutQuery)?.groups?.['scheme']
+  if (scheme === undefined) return isValidWithoutScheme(urlWithoutQuery)
+
+  const afterScheme = urlWithoutQuery.slice(`${scheme}:`.length)
+  // Without a slash after the scheme, as in `mailto:me`, the rest is not parsed.
+  if (!afterScheme.startsWith('/')) return true
+  const allowsOnlyOneColon = chartMinor >= firstChartMinorWithColonLimit && httpSchemePattern.test(scheme)
+  return isValidAuthorityAndPath(afterScheme, { allowsOnlyOneColon })
+}
+
+/** Splits `a#b#c` at `#` into `a` and `b#c`. Without the separator, `after` is empty. */
+function splitAtFirst(text: string, separator: string): { readonly before: string; readonly after: string } {
+  const index = text.indexOf(separator)
+  if (index < 0) return { before: text, after: '' }
+  return { before: text.slice(0, index), after: text.slice(index + separator.length) }
+}
+
+/** Checks `relative/path`, `/path` or `//host/path`. */
+function isValidWithoutScheme(url: string): boolean {
+  const isRelativePath = !url.startsWith('/')
+  if (isRelativePath) {
+    const firstSegment = splitAtFirst(url, '/').before
+    return !firstSegment.includes(':')
+  }
+  // Without a scheme, three slashes begin a path and not an empty authority.
+  if (url.startsWith('///')) return isValidPath(url)
+  return isValidAuthorityAndPath(url, { allowsOnlyOneColon: false })
+}
+
+interface HostOptions {
+  readonly allowsOnlyOneColon: boolean
+}
+
+/** Checks `//user@host:port/path`, or `/path` alone. */
+function isValidAuthorityAndPath(text: string, hostOptions: HostOptions): boolean {
+  const hasAuthority = text.startsWith('//')
+  if (!hasAuthority) return isValidPath(text)
+  const { before: authority, after: path } = splitAtFirst(text.slice('//'.length), '/')
+  return isValidAuthority(authority, hostOptions) && isValidPath(path)
+}
+
+function isValidPath(path: string): boolean {
+  return !brokenEscapePattern.test(path)
+}
+
+/** Checks `user@host:port`, or `host:port` alone. */
+function isValidAuthority(authority: string, hostOptions: HostOptions): boolean {
+  const atSignIndex = authority.lastIndexOf('@')
+  if (atSignIndex < 0) return isValidHostAndPort(authority, hostOptions)
+  const userInfo = authority.slice(0, atSignIndex)
+  const isUserInfoValid = userInfoPattern.test(userInfo) && !brokenEscapePattern.test(userInfo)
+  return isUserInfoValid && isValidHostAndPort(authority.slice(atSignIndex + 1), hostOptions)
+}
+
+/** Checks `example.com:443` or `[::1]:443`. The port is optional. */
+function isValidHostAndPort(hostAndPort: string, { allowsOnlyOneColon }: HostOptions): boolean {
+  const bracketIndex = hostAndPort.lastIndexOf('[')
+  if (bracketIndex > 0) return false
+  if (bracketIndex === 0) return isValidIpv6AndPort(hostAndPort)
+  // If the port begins at the first colon, any further colon makes it invalid.
+  const portIndex = allowsOnlyOneColon ? hostAndPort.indexOf(':') : hostAndPort.lastIndexOf(':')
+  const port = portIndex < 0 ? '' : hostAndPort.slice(portIndex)
+  return optionalPortPattern.test(port) && !hasInvalidHostCharacters(hostAndPort)
+}
+
+/**
+ * Checks `[::1]:443`. The address may have a zone after `%25`, an escaped percent sign: `[fe80::1%25eth0]`.
+ */
+function isValidIpv6AndPort(hostAndPort: string): boolean {
+  const closingIndex = hostAndPort.lastIndexOf(']')
+  if (closingIndex < 0) return false
+  const [address = '', zone] = hostAndPort.slice(1, closingIndex).split('%25')
+  const port = hostAndPort.slice(closingIndex + 1)
+  const isIpv6 = address.includes(':') && isIpAddressForGo(address)
+  const isZonePresentButEmpty = zone === ''
+  return isIpv6 && !isZonePresentButEmpty && optionalPortPattern.test(port)
+}
+
+function hasInvalidHostCharacters(host: string): boolean {
+  return (
+    brokenEscapePattern.test(host) ||
+    escapedAsciiPattern.test(host) ||
+    forbiddenHostCharacterPattern.test(host)
+  )
+}

@@ -23,13 +23,10 @@ export { listRequiredKubeOvnSettings, listSharedNodeFeatures } from './private-n
 export type { StartupRejection } from './rejection.ts'
 
 // The vCluster control plane validates its values when it starts, and exits if one is invalid. This folder
-// repeats those checks, so that the user learns about them before installing.
+// repeats those checks, so that the user learns about them before installing. Most of them run together in
+// `findStartupRejections`; those that a rule reports under its own ID are exported one by one above.
 
-/**
- * The checks of the vCluster control plane at startup. Sources: config/config.go and pkg/config/validation.go
- * of each minor version from 0.20 to 0.37. The control plane exits at the first rejection; this returns all
- * of them.
- */
+/** Sources: config/config.go and pkg/config/validation.go of each minor version from 0.20 to 0.37. */
 const startupChecks: readonly StartupCheck[] = [
   checkValueDecoding,
   checkSingleSettings,
@@ -49,19 +46,19 @@ const startupChecks: readonly StartupCheck[] = [
 ]
 
 /** Checks of `vcluster create` that the control plane does not repeat. */
-const createChecks: readonly StartupCheck[] = [
+const createCommandChecks: readonly StartupCheck[] = [
   checkMappingsToOwnNamespace,
   checkGatewaysInOwnNamespace,
   checkProxiedResources,
 ]
 
 /**
- * Lists everything that keeps the control plane from starting, except for the checks that have their own
- * rule.
+ * Lists the values that keep the control plane from starting. The real control plane exits at the first one,
+ * but this returns all of them.
  */
 export const findStartupRejections = (input: StartupInput): readonly StartupRejection[] =>
   startupChecks.flatMap((check) => [...check(input)])
 
 /** Lists everything that only `vcluster create` rejects. */
 export const findCreateCommandRejections = (input: StartupInput): readonly StartupRejection[] =>
-  createChecks.flatMap((check) => [...check(input)])
+  createCommandChecks.flatMap((check) => [...check(input)])

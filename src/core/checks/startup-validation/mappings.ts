@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Path } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { isValidNamespaceName, isValidObjectName } from './grammars.ts'
 import { isSectionEnabled, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
 import {
@@ -9,61 +9,89 @@ import {
   invalidObjectNameMessage,
 } from './wording.ts'
 
-// Repeats the checks of `mappings.byName` that the vCluster control plane runs at startup. A mapping says
-// under which name (`tenant`) an object of the host cluster (`host`) appears in the virtual cluster.
+// Repeats the checks of `mappings.byName` that the vCluster control plane runs at startup. A mapping such as
+// `shared/ca: default/ca` says where an object of the host cluster (the key) appears in the virtual cluster
+// (the value). Each side is a reference of the form `NAMESPACE/NAME`.
+
+const firstMinorWithMappings = 23
+
+/** Checks the mappings of ConfigMaps and Secrets that are synced from the host cluster. */
+export function checkObjectMappings({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  if (chartMinor < firstMinorWithMappings) return []
+  return [...checkMappingsOfKind(values, 'configMaps'), ...checkMappingsOfKind(values, 'secrets')]
+}
 
 /**
- * Checks the mappings of ConfigMaps and Secrets that are synced from the host cluster, which exist since
- * chart 0.23.
+ * Checks the mappings of a custom resource. Here a reference needs no slash, and is then checked as a
+ * namespace.
  */
-export function checkObjectMappings({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
-  if (chartMinor < 23) return []
-  return ['configMaps', 'secrets'].flatMap((kind) => {
-    const mappingsPath = ['sync', 'fromHost', kind, 'mappings', 'byName']
-    if (!isSectionEnabled(values, `sync.fromHost.${kind}`)) return []
-    const mappings = readTextEntries(values, mappingsPath)
-    if (mappings.length === 0)
-      return [
-        { path: mappingsPath, message: noMappingsMessage(), sectionToDisable: ['sync', 'fromHost', kind] },
-      ]
-    return mappings.flatMap(([host, tenant]) =>
-      toRejections([...mappingsPath, host], findObjectFault(host, tenant) ?? findMappingFault(host, tenant)),
-    )
-  })
+export function checkResourceMappings(
+  resourcePath: Path,
+  mappings: readonly (readonly [hostReference: string, virtualReference: string])[],
+): readonly StartupRejection[] {
+  const rejections: StartupRejection[] = []
+  for (const [hostReference, virtualReference] of mappings) {
+    const message = describeInvalidNames(hostReference, virtualReference)
+    if (message === null) continue
+    rejections.push({ path: [...resourcePath, 'mappings', 'byName', hostReference], message })
+  }
+  return rejections
 }
 
-/** Checks the mappings of a custom resource, whose names may lack the namespace. */
-export const checkResourceMappings = (
-  resource: Path,
-  mappings: readonly (readonly [host: string, tenant: string])[],
-): readonly StartupRejection[] =>
-  mappings.flatMap(([host, tenant]) =>
-    toRejections([...resource, 'mappings', 'byName', host], findMappingFault(host, tenant)),
-  )
-
-const toRejections = (path: Path, message: string | null): readonly StartupRejection[] =>
-  message === null ? [] : [{ path, message }]
-
-/** An empty host side stands for the namespace of the virtual cluster, `/name` for an object in it. */
-function findObjectFault(host: string, tenant: string): string | null {
-  if (host === '') return null
-  if (!host.includes('/')) return invalidFormatMessage(host, 'NAMESPACE/NAME, NAMESPACE/*, /NAME')
-  if (!tenant.includes('/')) return invalidFormatMessage(tenant, 'NAMESPACE/NAME, NAMESPACE/*')
-  return host.endsWith('/*') && !tenant.endsWith('/*')
-    ? t`"${host}" matches a whole namespace, so the virtual side must be NAMESPACE/* too.`
-    : null
+function* checkMappingsOfKind(
+  values: JsonObject,
+  kind: 'configMaps' | 'secrets',
+): Generator<StartupRejection> {
+  if (!isSectionEnabled(values, `sync.fromHost.${kind}`)) return
+  const sectionPath = ['sync', 'fromHost', kind]
+  const mappingsPath = [...sectionPath, 'mappings', 'byName']
+  const mappings = readTextEntries(values, mappingsPath)
+  if (mappings.length === 0) {
+    yield { path: mappingsPath, message: noMappingsMessage(), sectionToDisable: sectionPath }
+  }
+  for (const [hostReference, virtualReference] of mappings) {
+    const message =
+      describeInvalidFormat(hostReference, virtualReference) ??
+      describeInvalidNames(hostReference, virtualReference)
+    if (message !== null) yield { path: [...mappingsPath, hostReference], message }
+  }
 }
 
-function findMappingFault(host: string, tenant: string): string | null {
-  const [hostNamespace = '', hostName = '', ...hostRest] = host.split('/')
-  const [namespace = '', name = '', ...rest] = tenant.split('/')
-  if (hostRest.length > 0) return invalidFormatMessage(host, 'NAMESPACE/NAME')
-  if (rest.length > 0) return invalidFormatMessage(tenant, 'NAMESPACE/NAME')
+/**
+ * Checks that both references have a slash, and that a whole namespace is mapped to a whole namespace.
+ * Returns null if so.
+ */
+function describeInvalidFormat(hostReference: string, virtualReference: string): string | null {
+  // An empty key stands for the namespace in which the virtual cluster runs, and `/NAME` for an object in it.
+  if (hostReference === '') return null
+  if (!hostReference.includes('/'))
+    return invalidFormatMessage(hostReference, 'NAMESPACE/NAME, NAMESPACE/*, /NAME')
+  if (!virtualReference.includes('/'))
+    return invalidFormatMessage(virtualReference, 'NAMESPACE/NAME, NAMESPACE/*')
+  if (hostReference.endsWith('/*') && !virtualReference.endsWith('/*')) {
+    return t`"${hostReference}" matches a whole namespace, so the virtual side must be NAMESPACE/* too.`
+  }
+  return null
+}
+
+/**
+ * Checks that each reference consists of a valid namespace and at most one valid name. Returns null if so.
+ * Only the host's namespace may be empty.
+ */
+function describeInvalidNames(hostReference: string, virtualReference: string): string | null {
+  const [hostNamespace = '', hostName = '', ...extraHostParts] = hostReference.split('/')
+  const [virtualNamespace = '', virtualName = '', ...extraVirtualParts] = virtualReference.split('/')
+  if (extraHostParts.length > 0) return invalidFormatMessage(hostReference, 'NAMESPACE/NAME')
+  if (extraVirtualParts.length > 0) return invalidFormatMessage(virtualReference, 'NAMESPACE/NAME')
   if (hostNamespace !== '' && !isValidNamespaceName(hostNamespace))
     return invalidNamespaceMessage(hostNamespace)
-  if (!isObjectOrAll(hostName)) return invalidObjectNameMessage(hostName)
-  if (!isValidNamespaceName(namespace)) return invalidNamespaceMessage(namespace)
-  return isObjectOrAll(name) ? null : invalidObjectNameMessage(name)
+  if (isInvalidObjectName(hostName)) return invalidObjectNameMessage(hostName)
+  if (!isValidNamespaceName(virtualNamespace)) return invalidNamespaceMessage(virtualNamespace)
+  if (isInvalidObjectName(virtualName)) return invalidObjectNameMessage(virtualName)
+  return null
 }
 
-const isObjectOrAll = (name: string): boolean => name === '' || name === '*' || isValidObjectName(name)
+function isInvalidObjectName(name: string): boolean {
+  const isOmittedOrWildcard = name === '' || name === '*'
+  return !isOmittedOrWildcard && !isValidObjectName(name)
+}

@@ -11,74 +11,105 @@ import {
   invalidNamespaceMessage,
 } from './wording.ts'
 
-// Repeats the checks of namespace sync that the vCluster control plane runs at startup, from chart 0.26 on
-// (`minor` 26). A mapping assigns a namespace of the virtual cluster (`tenant`) to one of the host cluster
-// (`host`); both sides may end with a wildcard.
+// Repeats the checks of namespace sync that vCluster runs before it starts. A mapping such as
+// `team-*: ${name}-team-*` assigns namespaces of the virtual cluster (the key) to namespaces of the host
+// cluster (the value). Each of the two is a selector: a name, or a prefix with a wildcard.
 
+const firstMinorWithNamespaceSync = 26
 const sectionPath = splitDottedPath('sync.toHost.namespaces')
 const mappingsPath = [...sectionPath, 'mappings', 'byName']
 
 /** The only placeholder that vCluster itself replaces, by the name of the release. */
 const namePlaceholder = '${name}'
 
-export function checkNamespaceMappings({
-  values,
-  chartMinor,
-  release,
-}: StartupInput): readonly StartupRejection[] {
-  if (chartMinor < 26 || !isSectionEnabled(values, 'sync.toHost.namespaces')) return []
-  const mappings = readTextEntries(values, mappingsPath)
-  if (mappings.length === 0)
+const maxPrefixLength = 32
+
+/** Checks that there is at least one mapping, that each is valid, and that no host selector is used twice. */
+export function checkNamespaceMappings(input: StartupInput): readonly StartupRejection[] {
+  if (!syncsNamespaces(input)) return []
+  const mappings = readTextEntries(input.values, mappingsPath)
+  if (mappings.length === 0) {
     return [{ path: mappingsPath, message: noMappingsMessage(), sectionToDisable: sectionPath }]
-  const repeatedIndexes = findDuplicateIndexes(mappings, ([, host]) => host)
-  return mappings.flatMap(([tenant, host], index) => {
-    const message = repeatedIndexes.has(index)
-      ? usedTwiceMessage(host)
-      : findMappingFault(tenant, host, release.name)
-    return message === null ? [] : [{ path: [...mappingsPath, tenant], message }]
-  })
+  }
+  const duplicateIndexes = findDuplicateIndexes(mappings, ([, hostSelector]) => hostSelector)
+  const rejections: StartupRejection[] = []
+  for (const [index, [virtualSelector, hostSelector]] of mappings.entries()) {
+    const message = duplicateIndexes.has(index)
+      ? usedTwiceMessage(hostSelector)
+      : describeInvalidMapping(virtualSelector, hostSelector, input.release.name)
+    if (message !== null) rejections.push({ path: [...mappingsPath, virtualSelector], message })
+  }
+  return rejections
 }
 
 /** Finds mappings to the namespace that the virtual cluster itself runs in. */
-export function checkMappingsToOwnNamespace({
-  values,
-  chartMinor,
-  release,
-}: StartupInput): readonly StartupRejection[] {
-  if (chartMinor < 26 || !isSectionEnabled(values, 'sync.toHost.namespaces') || release.namespace === '')
-    return []
-  return readTextEntries(values, mappingsPath).flatMap(([tenant, host]) => {
-    const resolvedName = host.replaceAll(namePlaceholder, () => release.name)
-    const includesReleaseNamespace = resolvedName.endsWith('*')
-      ? release.namespace.startsWith(resolvedName.slice(0, -1))
-      : release.namespace === resolvedName
-    const message = t`"${host}" includes ${release.namespace}, in which this virtual cluster runs: use another namespace.`
-    return includesReleaseNamespace ? [{ path: [...mappingsPath, tenant], message }] : []
-  })
+export function checkMappingsToOwnNamespace(input: StartupInput): readonly StartupRejection[] {
+  const { values, release } = input
+  if (!syncsNamespaces(input) || release.namespace === '') return []
+  const rejections: StartupRejection[] = []
+  for (const [virtualSelector, hostSelector] of readTextEntries(values, mappingsPath)) {
+    const resolvedSelector = insertReleaseName(hostSelector, release.name)
+    if (!selectsNamespace(resolvedSelector, release.namespace)) continue
+    rejections.push({
+      path: [...mappingsPath, virtualSelector],
+      message: t`"${hostSelector}" includes ${release.namespace}, in which this virtual cluster runs: use another namespace.`,
+    })
+  }
+  return rejections
 }
 
-function findMappingFault(tenant: string, host: string, releaseName: string): string | null {
-  if (tenant.includes('*') !== host.includes('*')) return oneSidedWildcardMessage()
-  const fault = findSideFault(tenant, releaseName) ?? findSideFault(host, releaseName)
-  if (fault !== null) return fault
-  return host === '*' ? t`Add a prefix before the wildcard of the host namespace, such as ${'team-*'}.` : null
+function syncsNamespaces({ values, chartMinor }: StartupInput): boolean {
+  return chartMinor >= firstMinorWithNamespaceSync && isSectionEnabled(values, 'sync.toHost.namespaces')
 }
 
-function findSideFault(side: string, releaseName: string): string | null {
-  const isPattern = side.includes('*')
-  if (isPattern && (countSubstring(side, '*') > 1 || !side.endsWith('*')))
-    return invalidFormatMessage(side, 'PREFIX-*')
-  const literalPart = isPattern ? side.slice(0, -1) : side
-  if (countSubstring(literalPart, namePlaceholder) > 1) return t`Use ${namePlaceholder} only once.`
-  const resolvedName = literalPart.replaceAll(namePlaceholder, () => releaseName)
-  if (resolvedName.includes('${') && resolvedName.includes('}'))
-    return t`"${side}" is not valid: ${namePlaceholder} is the only placeholder.`
-  if (!isPattern) return isValidNamespaceName(resolvedName) ? null : invalidNamespaceMessage(resolvedName)
-  if (resolvedName.length > 32)
-    return t`"${resolvedName}" is too long: use at most 32 characters before the wildcard.`
-  return resolvedName === '' || isNamespacePrefix(resolvedName) ? null : invalidNamespaceMessage(resolvedName)
+function insertReleaseName(selector: string, releaseName: string): string {
+  // With a callback, `replaceAll` gives a `$` in the name no special meaning.
+  return selector.replaceAll(namePlaceholder, () => releaseName)
 }
 
-/** vCluster replaces the last two characters by a letter before it checks a prefix that ends in a hyphen. */
-const isNamespacePrefix = (text: string): boolean =>
-  isValidNamespaceName(text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text)
+function selectsNamespace(selector: string, namespace: string): boolean {
+  if (!selector.endsWith('*')) return namespace === selector
+  const prefix = selector.slice(0, -1)
+  return namespace.startsWith(prefix)
+}
+
+/** Like the other `describeInvalid…` functions, this returns null if all is valid. */
+function describeInvalidMapping(
+  virtualSelector: string,
+  hostSelector: string,
+  releaseName: string,
+): string | null {
+  const hasOneSidedWildcard = virtualSelector.includes('*') !== hostSelector.includes('*')
+  if (hasOneSidedWildcard) return oneSidedWildcardMessage()
+  const message =
+    describeInvalidSelector(virtualSelector, releaseName) ??
+    describeInvalidSelector(hostSelector, releaseName)
+  if (message !== null) return message
+  if (hostSelector === '*')
+    return t`Add a prefix before the wildcard of the host namespace, such as ${'team-*'}.`
+  return null
+}
+
+function describeInvalidSelector(selector: string, releaseName: string): string | null {
+  const wildcardCount = countSubstring(selector, '*')
+  const isPrefixSelector = wildcardCount === 1 && selector.endsWith('*')
+  if (wildcardCount > 0 && !isPrefixSelector) return invalidFormatMessage(selector, 'PREFIX-*')
+  if (countSubstring(selector, namePlaceholder) > 1) return t`Use ${namePlaceholder} only once.`
+
+  const resolvedSelector = insertReleaseName(selector, releaseName)
+  const hasOtherPlaceholder = resolvedSelector.includes('${') && resolvedSelector.includes('}')
+  if (hasOtherPlaceholder) return t`"${selector}" is not valid: ${namePlaceholder} is the only placeholder.`
+  if (isPrefixSelector) return describeInvalidPrefix(resolvedSelector.slice(0, -1))
+  return isValidNamespaceName(resolvedSelector) ? null : invalidNamespaceMessage(resolvedSelector)
+}
+
+function describeInvalidPrefix(prefix: string): string | null {
+  if (prefix === '') return null
+  if (prefix.length > maxPrefixLength)
+    return t`"${prefix}" is too long: use at most 32 characters before the wildcard.`
+  // A name cannot end in a hyphen, but a prefix can. We copy an oddity of vCluster, which then replaces the
+  // last two characters by a letter: it checks `team-` as `teaa`.
+  const endsInHyphen = prefix.length > 1 && prefix.endsWith('-')
+  const nameToCheck = endsInHyphen ? `${prefix.slice(0, -2)}a` : prefix
+  return isValidNamespaceName(nameToCheck) ? null : invalidNamespaceMessage(prefix)
+}

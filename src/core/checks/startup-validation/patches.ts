@@ -8,11 +8,16 @@ import { exactlyOneMessage } from './wording.ts'
 // Repeats the checks of `sync.*.*.patches` that the vCluster control plane runs at startup. Each rejection is
 // a value that would make it exit. Minor versions of the chart are numbers: 35 for 0.35.
 
-/**
- * A resource below `sync`, and the first and last minor version in which its patches are checked. The default
- * is all from 0.23 on.
- */
-type PatchableResource = readonly [path: string, from?: number, to?: number]
+const firstMinorCheckingPatches = 23
+const firstMinorRejectingDuplicates = 25
+
+interface PatchableResource {
+  /** The section of the resource below `sync`. */
+  readonly section: string
+  /** The range of chart versions that check its patches, if not all do. */
+  readonly firstMinor?: number
+  readonly lastMinor?: number
+}
 
 const gatewayApiSuffixes = [
   '',
@@ -25,76 +30,92 @@ const gatewayApiSuffixes = [
 
 /** Endpoint slices and secrets from the host cluster are missing: vCluster does not check them. */
 const patchableResources: readonly PatchableResource[] = [
-  ['toHost.configMaps'],
-  ['toHost.secrets'],
-  ['toHost.endpoints'],
-  ['toHost.services'],
-  ['toHost.pods'],
-  ['toHost.serviceAccounts'],
-  ['toHost.ingresses'],
-  ...gatewayApiSuffixes.map((kind): PatchableResource => [`toHost.gatewayApi${kind}`, 35]),
-  ['toHost.namespaces', 26],
-  ['toHost.networkPolicies'],
-  ['toHost.persistentVolumeClaims'],
-  ['toHost.persistentVolumes'],
-  ['toHost.podDisruptionBudgets'],
-  ['toHost.priorityClasses'],
-  ['toHost.resourceClaims', 32],
-  ['toHost.resourceClaimTemplates', 32],
-  ['toHost.storageClasses'],
-  ['toHost.volumeSnapshots', 23, 35],
-  ['toHost.volumeSnapshotContents', 23, 35],
-  ['fromHost.nodes'],
-  ['fromHost.storageClasses'],
-  ['fromHost.priorityClasses'],
-  ['fromHost.ingressClasses'],
-  ['fromHost.gatewayClasses', 35],
-  ['fromHost.gateways', 35],
-  ['fromHost.csiDrivers'],
-  ['fromHost.runtimeClasses'],
-  ['fromHost.csiNodes'],
-  ['fromHost.csiStorageCapacities'],
-  ['fromHost.events'],
-  ['fromHost.volumeSnapshotClasses', 23, 35],
-  ['fromHost.configMaps'],
-  ['fromHost.deviceClasses', 32],
+  { section: 'toHost.configMaps' },
+  { section: 'toHost.secrets' },
+  { section: 'toHost.endpoints' },
+  { section: 'toHost.services' },
+  { section: 'toHost.pods' },
+  { section: 'toHost.serviceAccounts' },
+  { section: 'toHost.ingresses' },
+  ...gatewayApiSuffixes.map((suffix) => ({ section: `toHost.gatewayApi${suffix}`, firstMinor: 35 })),
+  { section: 'toHost.namespaces', firstMinor: 26 },
+  { section: 'toHost.networkPolicies' },
+  { section: 'toHost.persistentVolumeClaims' },
+  { section: 'toHost.persistentVolumes' },
+  { section: 'toHost.podDisruptionBudgets' },
+  { section: 'toHost.priorityClasses' },
+  { section: 'toHost.resourceClaims', firstMinor: 32 },
+  { section: 'toHost.resourceClaimTemplates', firstMinor: 32 },
+  { section: 'toHost.storageClasses' },
+  { section: 'toHost.volumeSnapshots', lastMinor: 35 },
+  { section: 'toHost.volumeSnapshotContents', lastMinor: 35 },
+  { section: 'fromHost.nodes' },
+  { section: 'fromHost.storageClasses' },
+  { section: 'fromHost.priorityClasses' },
+  { section: 'fromHost.ingressClasses' },
+  { section: 'fromHost.gatewayClasses', firstMinor: 35 },
+  { section: 'fromHost.gateways', firstMinor: 35 },
+  { section: 'fromHost.csiDrivers' },
+  { section: 'fromHost.runtimeClasses' },
+  { section: 'fromHost.csiNodes' },
+  { section: 'fromHost.csiStorageCapacities' },
+  { section: 'fromHost.events' },
+  { section: 'fromHost.volumeSnapshotClasses', lastMinor: 35 },
+  { section: 'fromHost.configMaps' },
+  { section: 'fromHost.deviceClasses', firstMinor: 32 },
 ]
 
 /**
- * Checks the patches of all resources, even if their sync is off. Paths and expressions are not validated.
+ * Checks the patches of all resources, even if their sync is off. The syntax of a patch's `path` and
+ * expressions is not checked.
  */
 export function checkSyncPatches({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
   const checkedResources = patchableResources.filter(
-    ([, from = 23, to = Infinity]) => chartMinor >= from && chartMinor <= to,
+    ({ firstMinor = firstMinorCheckingPatches, lastMinor = Infinity }) =>
+      chartMinor >= firstMinor && chartMinor <= lastMinor,
   )
-  return checkedResources.flatMap(([resource]) =>
-    checkPatchList(values, splitDottedPath(`sync.${resource}.patches`), chartMinor),
+  return checkedResources.flatMap(({ section }) =>
+    checkPatchList(values, splitDottedPath(`sync.${section}.patches`), chartMinor),
   )
 }
 
-/** Checks that each patch in a list has exactly one operation, and a path of its own. */
-export function checkPatchList(values: Json, listPath: Path, minor: number): readonly StartupRejection[] {
-  if (minor < 23) return []
+/**
+ * Checks that each patch in a list has exactly one operation, and that no two of them patch the same field.
+ */
+export function checkPatchList(
+  values: Json,
+  listPath: Path,
+  chartMinor: number,
+): readonly StartupRejection[] {
+  if (chartMinor < firstMinorCheckingPatches) return []
   const patches = read.list(values, listPath)
-  const repeatedIndexes = findDuplicateIndexes(patches, (patch) =>
-    countOperations(patch) === 1 ? readScalarAtDottedPath(patch, 'path') : null,
+  const duplicateIndexes = findDuplicateIndexes(patches, (patch) =>
+    hasExactlyOneOperation(patch) ? readPatchedField(patch) : null,
   )
-  return patches.flatMap((patch, index) => {
-    const path = [...listPath, String(index)]
-    const operationCount = countOperations(patch)
-    if (operationCount !== 1)
-      return [{ path, message: exactlyOneMessage(['expression', 'labels', 'reference']) }]
-    const target = readScalarAtDottedPath(patch, 'path')
-    if (minor < 25 || !repeatedIndexes.has(index)) return []
-    return [{ path: [...path, 'path'], message: t`"${target}" has several patches: merge them into one.` }]
-  })
+  const rejections: StartupRejection[] = []
+  for (const [index, patch] of patches.entries()) {
+    const patchPath = [...listPath, String(index)]
+    if (!hasExactlyOneOperation(patch)) {
+      rejections.push({ path: patchPath, message: exactlyOneMessage(['expression', 'labels', 'reference']) })
+    } else if (chartMinor >= firstMinorRejectingDuplicates && duplicateIndexes.has(index)) {
+      const message = t`"${readPatchedField(patch)}" has several patches: merge them into one.`
+      rejections.push({ path: [...patchPath, 'path'], message })
+    }
+  }
+  return rejections
 }
 
-/** Counts the operations of a patch. An empty map counts as set. */
-function countOperations(patch: Json): number {
+/** Returns the field of the synced object that a patch changes, such as `spec.hostname`. */
+function readPatchedField(patch: Json): string {
+  return readScalarAtDottedPath(patch, 'path')
+}
+
+function hasExactlyOneOperation(patch: Json): boolean {
   const hasExpression =
     readScalarAtDottedPath(patch, 'expression') !== '' ||
     readScalarAtDottedPath(patch, 'reverseExpression') !== ''
+  // Even an empty map, as in `labels: {}`, counts as an operation.
   const isSet = (key: string): boolean => (getAtPath(patch, [key]) ?? null) !== null
-  return [hasExpression, isSet('labels'), isSet('reference')].filter(Boolean).length
+  const operationCount = [hasExpression, isSet('labels'), isSet('reference')].filter(Boolean).length
+  return operationCount === 1
 }

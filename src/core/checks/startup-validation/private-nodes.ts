@@ -13,79 +13,125 @@ import {
 import { missingSettingMessage, invalidFormatMessage } from './wording.ts'
 
 // Repeats the checks of private nodes that the vCluster control plane runs at startup. Some features work
-// only with private nodes, and others only on the nodes of the host cluster. `minor` is the chart's minor
-// version: 36 for 0.36.
+// only with private nodes, and others only on the shared nodes of the host cluster.
+
+// Minor versions of the chart are numbers: 26 for 0.26.
+const firstMinorWithPrivateNodes = 26
+const lastMinorWithIsolatedControlPlane = 27
+const firstMinorCheckingSnapshotController = 29
+const lastMinorWithK3s = 32
+const firstMinorCheckingSecurityContexts = 34
+const lastMinorCheckingSnapshotController = 35
+const firstMinorCheckingKubeOvnAndKubeVirt = 37
 
 const kubeOvnPath = 'controlPlane.advanced.cloudControllerManager.kubeOvn'
-const privateNodesSwitch = [splitDottedPath('privateNodes.enabled')]
-
-/** Lists the switches of features that need the nodes of the host cluster. */
-export const listSharedNodeFeatures = (minor: number): readonly string[] => [
-  'integrations.metricsServer.enabled',
-  'integrations.certManager.enabled',
-  'integrations.externalSecrets.enabled',
-  'integrations.istio.enabled',
-  'integrations.kubeVirt.enabled',
-  'controlPlane.coredns.embedded',
-  'controlPlane.hostPathMapper.enabled',
-  'sync.toHost.namespaces.enabled',
-  ...(minor <= 27 ? ['experimental.isolatedControlPlane.enabled'] : []),
-  ...(minor <= 32 ? ['controlPlane.distro.k3s.enabled'] : []),
-]
-
-/** Lists the settings that Kube-OVN requires. Its routes to pods require two more. */
-export function listRequiredKubeOvnSettings(values: JsonObject): readonly string[] {
-  const podRouteSettings = isSectionEnabled(values, `${kubeOvnPath}.podRoutes`)
-    ? ['networking.podCIDR', `${kubeOvnPath}.loadBalancers.backendSubnet`]
-    : []
-  return [`${kubeOvnPath}.vpc`, `${kubeOvnPath}.loadBalancers.externalSubnet`, ...podRouteSettings]
-}
+const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
 
 export function* checkPrivateNodeSettings(input: StartupInput): Generator<StartupRejection> {
-  if (input.chartMinor < 26) return
-  yield* isSectionEnabled(input.values, 'privateNodes')
-    ? checkWithPrivateNodes(input)
-    : checkWithoutPrivateNodes(input)
+  const { values, chartMinor } = input
+  if (chartMinor < firstMinorWithPrivateNodes) return
+  if (!isSectionEnabled(values, 'privateNodes')) {
+    yield* rejectSettingsNeedingPrivateNodes(input)
+    return
+  }
+  yield* checkEndpointFormat(values)
+  if (chartMinor >= firstMinorCheckingKubeOvnAndKubeVirt) yield* checkKubeOvnSettings(values)
+  yield* rejectFeaturesNeedingSharedNodes(input)
+  if (chartMinor >= firstMinorCheckingSecurityContexts) yield* checkAutoUpgradeSecurityContexts(values)
 }
 
-function* checkWithoutPrivateNodes({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  const privateOnlyPaths = [
-    ...(readScalarAtDottedPath(values, 'controlPlane.endpoint') === '' ? [] : ['controlPlane.endpoint']),
-    ...['deploy.csi.kubeVirt', kubeOvnPath].flatMap((path) =>
-      chartMinor >= 37 && isSectionEnabled(values, path) ? [`${path}.enabled`] : [],
-    ),
-    ...(chartMinor >= 29 && chartMinor <= 35 && isSectionEnabled(values, 'deploy.volumeSnapshotController')
-      ? ['deploy.volumeSnapshotController.enabled']
-      : []),
+/** Lists the dotted paths of the switches whose features need the nodes of the host cluster. */
+export function listSharedNodeFeatures(chartMinor: number): readonly string[] {
+  const switchPaths = [
+    'integrations.metricsServer.enabled',
+    'integrations.certManager.enabled',
+    'integrations.externalSecrets.enabled',
+    'integrations.istio.enabled',
+    'integrations.kubeVirt.enabled',
+    'controlPlane.coredns.embedded',
+    'controlPlane.hostPathMapper.enabled',
+    'sync.toHost.namespaces.enabled',
   ]
-  for (const path of privateOnlyPaths)
-    yield {
-      path: splitDottedPath(path),
-      relatedPaths: privateNodesSwitch,
-      pathToRemove: splitDottedPath(path),
-      message: t`${path} needs private nodes: enable them, or remove it.`,
-    }
+  if (chartMinor <= lastMinorWithIsolatedControlPlane)
+    switchPaths.push('experimental.isolatedControlPlane.enabled')
+  if (chartMinor <= lastMinorWithK3s) switchPaths.push('controlPlane.distro.k3s.enabled')
+  return switchPaths
 }
 
-function* checkWithPrivateNodes({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+/** Lists the dotted paths of the settings that Kube-OVN requires. Its routes to pods require two more. */
+export function listRequiredKubeOvnSettings(values: JsonObject): readonly string[] {
+  const requiredPaths = [`${kubeOvnPath}.vpc`, `${kubeOvnPath}.loadBalancers.externalSubnet`]
+  if (isSectionEnabled(values, `${kubeOvnPath}.podRoutes`)) {
+    requiredPaths.push('networking.podCIDR', `${kubeOvnPath}.loadBalancers.backendSubnet`)
+  }
+  return requiredPaths
+}
+
+function* rejectSettingsNeedingPrivateNodes({
+  values,
+  chartMinor,
+}: StartupInput): Generator<StartupRejection> {
+  const hasEndpoint = readScalarAtDottedPath(values, 'controlPlane.endpoint') !== ''
+  if (hasEndpoint) yield buildNeedsPrivateNodesRejection('controlPlane.endpoint')
+  for (const section of listSectionsNeedingPrivateNodes(chartMinor)) {
+    if (isSectionEnabled(values, section)) yield buildNeedsPrivateNodesRejection(`${section}.enabled`)
+  }
+}
+
+function listSectionsNeedingPrivateNodes(chartMinor: number): readonly string[] {
+  if (chartMinor >= firstMinorCheckingKubeOvnAndKubeVirt) return ['deploy.csi.kubeVirt', kubeOvnPath]
+  const checksSnapshotController =
+    chartMinor >= firstMinorCheckingSnapshotController && chartMinor <= lastMinorCheckingSnapshotController
+  return checksSnapshotController ? ['deploy.volumeSnapshotController'] : []
+}
+
+function buildNeedsPrivateNodesRejection(dottedPath: string): StartupRejection {
+  const path = splitDottedPath(dottedPath)
+  return {
+    path,
+    relatedPaths: [privateNodesEnabledPath],
+    pathToRemove: path,
+    message: t`${dottedPath} needs private nodes: enable them, or remove it.`,
+  }
+}
+
+function* checkEndpointFormat(values: JsonObject): Generator<StartupRejection> {
   const endpoint = readScalarAtDottedPath(values, 'controlPlane.endpoint')
-  if (endpoint !== '' && !isHostPort(endpoint))
+  if (endpoint === '' || isHostPort(endpoint)) return
+  yield {
+    path: splitDottedPath('controlPlane.endpoint'),
+    message: invalidFormatMessage(endpoint, 'HOST:PORT'),
+  }
+}
+
+function* checkKubeOvnSettings(values: JsonObject): Generator<StartupRejection> {
+  if (!isSectionEnabled(values, kubeOvnPath)) return
+  for (const dottedPath of listRequiredKubeOvnSettings(values)) {
+    const isMissing = readScalarAtDottedPath(values, dottedPath) === ''
+    if (isMissing) yield { path: splitDottedPath(dottedPath), message: missingSettingMessage(dottedPath) }
+  }
+}
+
+function* rejectFeaturesNeedingSharedNodes({
+  values,
+  chartMinor,
+}: StartupInput): Generator<StartupRejection> {
+  for (const switchPath of listSharedNodeFeatures(chartMinor)) {
+    // Compared as text, both `true` and `"true"` count.
+    const isEnabled = readScalarAtDottedPath(values, switchPath) === 'true'
+    if (!isEnabled) continue
     yield {
-      path: splitDottedPath('controlPlane.endpoint'),
-      message: invalidFormatMessage(endpoint, 'HOST:PORT'),
+      path: splitDottedPath(switchPath),
+      message: t`${switchPath} cannot be used with private nodes: disable it.`,
     }
-  if (chartMinor >= 37 && isSectionEnabled(values, kubeOvnPath))
-    for (const path of listRequiredKubeOvnSettings(values))
-      if (readScalarAtDottedPath(values, path) === '')
-        yield { path: splitDottedPath(path), message: missingSettingMessage(path) }
-  for (const path of listSharedNodeFeatures(chartMinor))
-    if (readScalarAtDottedPath(values, path) === 'true')
-      yield {
-        path: splitDottedPath(path),
-        message: t`${path} cannot be used with private nodes: disable it.`,
-      }
-  if (chartMinor >= 34)
-    for (const [key, shape] of Object.entries(securityShapes))
-      for (const [path, context] of findSettingEntries(values, `privateNodes.autoUpgrade.${key}`))
-        yield* findShapeMismatches(shape, context, path)
+  }
+}
+
+/** Checks that the fields of the security contexts in `privateNodes.autoUpgrade` have the expected types. */
+function* checkAutoUpgradeSecurityContexts(values: JsonObject): Generator<StartupRejection> {
+  for (const [key, expectedShape] of Object.entries(securityShapes)) {
+    for (const [path, securityContext] of findSettingEntries(values, `privateNodes.autoUpgrade.${key}`)) {
+      yield* findShapeMismatches(expectedShape, securityContext, path)
+    }
+  }
 }

@@ -1,62 +1,108 @@
 import { t } from '../../../i18n/index.ts'
+import type { Json } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseCustomResourceGroup } from './grammars.ts'
 import { readScalarAtDottedPath, type StartupRejection, type StartupInput } from './rejection.ts'
 import { missingSettingMessage, notAllowedValueMessage, invalidFormatMessage } from './wording.ts'
 
-const proxyPath = splitDottedPath('experimental.proxy.customResources')
+// Checks `experimental.proxy.customResources`, which serves custom resources of other virtual clusters. Its
+// keys look like `widgets.example.com/v1`, or `*.example.com/v1` for all resources of an API group. Only
+// `vcluster create` runs these checks; the control plane does not.
 
-interface Entry {
+const proxyPath = splitDottedPath('experimental.proxy.customResources')
+const accessModes = ['owned', 'all']
+
+/** The settings that must be equal for all resources of one API group and version. */
+const targetSettings = ['targetVirtualCluster.name', 'targetVirtualCluster.project', 'accessResources']
+
+// Minor versions of the chart are numbers: 31 for 0.31.
+const firstMinorWithProxy = 31
+const firstMinorCheckingApiGroups = 35
+
+interface ProxiedResource {
   readonly key: string
-  readonly isWildcard: boolean
-  /** The virtual cluster that serves the resource, its project and the access mode, joined for comparison. */
-  readonly target: string
+  readonly settings: Json
 }
 
-/**
- * Checks `experimental.proxy.customResources`, which serves custom resources of other virtual clusters. Only
- * `vcluster create` rejects these faults, and it does so even for disabled entries. `minor` is the chart's
- * minor version: 35 for 0.35.
- */
+/** Checks each resource by itself, even a disabled one, and then the enabled ones against each other. */
 export function* checkProxiedResources({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  if (chartMinor < 31) return
-  const firstEntryByGroup = new Map<string, Entry>()
-  const entries = Object.entries(read.object(values, proxyPath)).toSorted(([a], [b]) => (a < b ? -1 : 1))
-  for (const [key, item] of entries) {
-    const path = [...proxyPath, key]
-    const [resource = '', version, ...extraParts] = key.split('/')
-    const access = readScalarAtDottedPath(item, 'accessResources')
-    const hasValidName =
-      !resource.startsWith('.') &&
-      resource !== '' &&
-      (chartMinor < 35 || parseCustomResourceGroup(key) !== '')
-    if (version === undefined || extraParts.length > 0 || !hasValidName)
-      yield { path, message: invalidFormatMessage(key, 'RESOURCE.GROUP/VERSION') }
-    else if (readScalarAtDottedPath(item, 'targetVirtualCluster.name') === '')
-      yield {
-        path: [...path, 'targetVirtualCluster'],
-        message: missingSettingMessage('targetVirtualCluster.name'),
-      }
-    else if (access !== '' && access !== 'owned' && access !== 'all')
-      yield { path: [...path, 'accessResources'], message: notAllowedValueMessage(access, ['owned', 'all']) }
-    else if (chartMinor >= 35 && read.isTrue(item, ['enabled'])) {
-      // The enabled entries of one API group and version must agree with the first of them.
-      const group = `${parseCustomResourceGroup(key)}/${version}`
-      const targetSettings = ['targetVirtualCluster.name', 'targetVirtualCluster.project', 'accessResources']
-      const entry = {
-        key,
-        isWildcard: resource.startsWith('*.'),
-        target: targetSettings.map((name) => readScalarAtDottedPath(item, name)).join('/'),
-      }
-      const earlierEntry = firstEntryByGroup.get(group)
-      if (earlierEntry === undefined) firstEntryByGroup.set(group, entry)
-      else if (earlierEntry.isWildcard !== entry.isWildcard)
-        yield {
-          path,
-          message: t`${earlierEntry.key} already includes the same resources: remove one of them.`,
-        }
-      else if (earlierEntry.target !== entry.target)
-        yield { path, message: t`Use the same target and accessResources as in ${earlierEntry.key}.` }
+  if (chartMinor < firstMinorWithProxy) return
+  const firstResourceByGroupVersion = new Map<string, ProxiedResource>()
+  for (const resource of listResourcesSortedByKey(values)) {
+    const rejection = checkSingleResource(resource, chartMinor)
+    if (rejection) {
+      yield rejection
+      continue
+    }
+    const isEnabled = read.isTrue(resource.settings, ['enabled'])
+    if (chartMinor < firstMinorCheckingApiGroups || !isEnabled) continue
+
+    const groupVersion = parseGroupVersion(resource.key)
+    const firstResource = firstResourceByGroupVersion.get(groupVersion)
+    if (firstResource) yield* checkAgainstFirstOfGroup(resource, firstResource)
+    else firstResourceByGroupVersion.set(groupVersion, resource)
+  }
+}
+
+function listResourcesSortedByKey(values: Json): readonly ProxiedResource[] {
+  return Object.entries(read.object(values, proxyPath))
+    .map(([key, settings]) => ({ key, settings }))
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+}
+
+function checkSingleResource(
+  { key, settings }: ProxiedResource,
+  chartMinor: number,
+): StartupRejection | null {
+  const path = [...proxyPath, key]
+  if (!isValidKey(key, chartMinor))
+    return { path, message: invalidFormatMessage(key, 'RESOURCE.GROUP/VERSION') }
+  if (readScalarAtDottedPath(settings, 'targetVirtualCluster.name') === '') {
+    return {
+      path: [...path, 'targetVirtualCluster'],
+      message: missingSettingMessage('targetVirtualCluster.name'),
     }
   }
+  const accessMode = readScalarAtDottedPath(settings, 'accessResources')
+  if (accessMode !== '' && !accessModes.includes(accessMode)) {
+    return { path: [...path, 'accessResources'], message: notAllowedValueMessage(accessMode, accessModes) }
+  }
+  return null
+}
+
+function isValidKey(key: string, chartMinor: number): boolean {
+  const [resourceAndGroup = '', version, ...extraParts] = key.split('/')
+  const hasOneSlash = version !== undefined && extraParts.length === 0
+  const hasResourceName = resourceAndGroup !== '' && !resourceAndGroup.startsWith('.')
+  const lacksRequiredGroup = chartMinor >= firstMinorCheckingApiGroups && parseCustomResourceGroup(key) === ''
+  return hasOneSlash && hasResourceName && !lacksRequiredGroup
+}
+
+/** Returns `example.com/v1` for the key `widgets.example.com/v1`. */
+function parseGroupVersion(key: string): string {
+  const [, version] = key.split('/')
+  return `${parseCustomResourceGroup(key)}/${version}`
+}
+
+/** Checks that a resource agrees with the first enabled one of the same API group and version. */
+function* checkAgainstFirstOfGroup(
+  resource: ProxiedResource,
+  firstResource: ProxiedResource,
+): Generator<StartupRejection> {
+  const path = [...proxyPath, resource.key]
+  // A wildcard already covers every named resource of its group.
+  const mixesWildcardAndName = isWildcard(firstResource) !== isWildcard(resource)
+  if (mixesWildcardAndName) {
+    yield { path, message: t`${firstResource.key} already includes the same resources: remove one of them.` }
+  } else if (joinTargetSettings(firstResource) !== joinTargetSettings(resource)) {
+    yield { path, message: t`Use the same target and accessResources as in ${firstResource.key}.` }
+  }
+}
+
+function isWildcard({ key }: ProxiedResource): boolean {
+  return key.startsWith('*.')
+}
+
+function joinTargetSettings({ settings }: ProxiedResource): string {
+  return targetSettings.map((dottedPath) => readScalarAtDottedPath(settings, dottedPath)).join('/')
 }

@@ -11,71 +11,101 @@ import {
 import { exactlyOneMessage, missingSettingMessage, invalidFormatMessage } from './wording.ts'
 
 // Repeats the checks of `networking.resolveDNS` that the vCluster control plane runs at startup. Each entry
-// resolves one source, such as a host name, to one target. Wildcards are checked from chart 0.21 on (`minor`
-// 21).
+// resolves one source, such as a host name, to one target. The helpers below return paths that are relative
+// to the entry, or null if their part of it is valid.
 
 const sourceKeys = ['hostname', 'service', 'namespace']
 const targetKeys = ['hostname', 'ip', 'hostNamespace', 'hostService', 'vClusterService']
 
-/** A fault of an entry. `key` is the dotted path of the faulty field, or empty for the entry as a whole. */
-type Fault = readonly [key: string, message: string]
+/** Chart 0.21 is the first that checks wildcards. */
+const firstMinorCheckingWildcards = 21
 
-export const checkResolveDns = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
-  findSettingEntries(values, 'networking.resolveDNS.[]').flatMap(([path, entry]) => {
-    const fault = findEntryFault(entry, chartMinor)
-    if (!fault) return []
-    const [key, message] = fault
-    return [{ path: key ? [...path, ...splitDottedPath(key)] : [...path], message }]
-  })
-
-/** Returns only the first fault of an entry, because vCluster stops there too. */
-function findEntryFault(entry: Json, minor: number): Fault | null {
-  const readText = (key: string): string => readScalarAtDottedPath(entry, key)
-  if (readText('service') !== '' && countSubstring(readText('service'), '/') !== 1)
-    return ['service', invalidFormatMessage(readText('service'), 'NAMESPACE/NAME')]
-  const wildcard = minor >= 21 ? findWildcardFault(readText('hostname'), readText('target.hostname')) : null
-  if (wildcard) return wildcard
-  if (readText('namespace') !== '' && readText('target.hostNamespace') === '')
-    return ['namespace', missingSettingMessage('target.hostNamespace')]
-  if (readText('namespace') === '' && readText('target.hostNamespace') !== '')
-    return ['target.hostNamespace', missingSettingMessage('namespace')]
-  if (sourceKeys.filter((key) => readText(key) !== '').length !== 1)
-    return ['', exactlyOneMessage(sourceKeys)]
-  return findTargetFault(readText, minor)
+/** Reports only the first mistake of each entry, because vCluster stops there too. */
+export function checkResolveDns({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  const rejections: StartupRejection[] = []
+  for (const [entryPath, entry] of findSettingEntries(values, 'networking.resolveDNS.[]')) {
+    const rejection = checkSource(entry, chartMinor) ?? checkTarget(entry, chartMinor)
+    if (rejection) rejections.push({ path: [...entryPath, ...rejection.path], message: rejection.message })
+  }
+  return rejections
 }
 
-function findWildcardFault(hostname: string, target: string): Fault | null {
-  if (!hostname.includes('*')) return null
-  if (countSubstring(hostname, '*') > 1 || !hasWildcardAtEdge(hostname))
-    return ['hostname', describeInvalidWildcard(hostname)]
-  return countSubstring(target, '*') === 1
-    ? null
-    : ['hostname', t`With a wildcard here, target.hostname needs exactly one, too.`]
-}
-
-function findTargetFault(readText: (key: string) => string, minor: number): Fault | null {
-  const hostname = readText('target.hostname')
-  if (
-    minor >= 21 &&
-    hostname.includes('*') &&
-    (countSubstring(hostname, '*') > 1 || !hasWildcardAtEdge(hostname))
+function checkSource(entry: Json, chartMinor: number): StartupRejection | null {
+  return (
+    checkServiceFormat(entry, 'service', 'NAMESPACE/NAME') ??
+    checkSourceWildcard(entry, chartMinor) ??
+    checkNamespacesArePaired(entry) ??
+    checkExactlyOneSource(entry)
   )
-    return ['target.hostname', describeInvalidWildcard(hostname)]
-  const service = readText('target.hostService')
-  if (service !== '' && countSubstring(service, '/') !== 1)
-    return ['target.hostService', invalidFormatMessage(service, 'NAMESPACE/NAME')]
-  const vclusterService = readText('target.vClusterService')
-  if (vclusterService !== '' && countSubstring(vclusterService, '/') !== 3)
-    return [
-      'target.vClusterService',
-      invalidFormatMessage(vclusterService, 'HOST_NAMESPACE/VCLUSTER/NAMESPACE/NAME'),
-    ]
-  return targetKeys.filter((key) => readText(`target.${key}`) !== '').length === 1
-    ? null
-    : ['target', exactlyOneMessage(targetKeys)]
 }
 
-const hasWildcardAtEdge = (text: string): boolean => text.startsWith('*') || text.endsWith('*')
+function checkTarget(entry: Json, chartMinor: number): StartupRejection | null {
+  return (
+    checkTargetWildcard(entry, chartMinor) ??
+    checkServiceFormat(entry, 'target.hostService', 'NAMESPACE/NAME') ??
+    checkServiceFormat(entry, 'target.vClusterService', 'HOST_NAMESPACE/VCLUSTER/NAMESPACE/NAME') ??
+    checkExactlyOneTarget(entry)
+  )
+}
 
-const describeInvalidWildcard = (text: string): string =>
-  t`"${text}" is not valid: use one wildcard, at the start or at the end.`
+/** Checks that a field, if it is set, has as many parts as `expectedFormat`. */
+function checkServiceFormat(
+  entry: Json,
+  dottedPath: string,
+  expectedFormat: string,
+): StartupRejection | null {
+  const service = readScalarAtDottedPath(entry, dottedPath)
+  if (service === '' || countSubstring(service, '/') === countSubstring(expectedFormat, '/')) return null
+  return { path: splitDottedPath(dottedPath), message: invalidFormatMessage(service, expectedFormat) }
+}
+
+function checkSourceWildcard(entry: Json, chartMinor: number): StartupRejection | null {
+  const hostname = readScalarAtDottedPath(entry, 'hostname')
+  if (chartMinor < firstMinorCheckingWildcards || !hostname.includes('*')) return null
+  if (!hasOneWildcardAtEdge(hostname))
+    return { path: ['hostname'], message: describeInvalidWildcard(hostname) }
+  const targetHostname = readScalarAtDottedPath(entry, 'target.hostname')
+  if (countSubstring(targetHostname, '*') === 1) return null
+  return { path: ['hostname'], message: t`With a wildcard here, target.hostname needs exactly one, too.` }
+}
+
+function checkTargetWildcard(entry: Json, chartMinor: number): StartupRejection | null {
+  const hostname = readScalarAtDottedPath(entry, 'target.hostname')
+  if (chartMinor < firstMinorCheckingWildcards || !hostname.includes('*')) return null
+  if (hasOneWildcardAtEdge(hostname)) return null
+  return { path: ['target', 'hostname'], message: describeInvalidWildcard(hostname) }
+}
+
+function hasOneWildcardAtEdge(hostname: string): boolean {
+  return countSubstring(hostname, '*') === 1 && (hostname.startsWith('*') || hostname.endsWith('*'))
+}
+
+function describeInvalidWildcard(hostname: string): string {
+  return t`"${hostname}" is not valid: use one wildcard, at the start or at the end.`
+}
+
+function checkNamespacesArePaired(entry: Json): StartupRejection | null {
+  const hasNamespace = isFieldSet(entry, 'namespace')
+  const hasHostNamespace = isFieldSet(entry, 'target.hostNamespace')
+  if (hasNamespace && !hasHostNamespace) {
+    return { path: ['namespace'], message: missingSettingMessage('target.hostNamespace') }
+  }
+  if (hasHostNamespace && !hasNamespace) {
+    return { path: ['target', 'hostNamespace'], message: missingSettingMessage('namespace') }
+  }
+  return null
+}
+
+function checkExactlyOneSource(entry: Json): StartupRejection | null {
+  const sourceCount = sourceKeys.filter((key) => isFieldSet(entry, key)).length
+  return sourceCount === 1 ? null : { path: [], message: exactlyOneMessage(sourceKeys) }
+}
+
+function checkExactlyOneTarget(entry: Json): StartupRejection | null {
+  const targetCount = targetKeys.filter((key) => isFieldSet(entry, `target.${key}`)).length
+  return targetCount === 1 ? null : { path: ['target'], message: exactlyOneMessage(targetKeys) }
+}
+
+function isFieldSet(entry: Json, dottedPath: string): boolean {
+  return readScalarAtDottedPath(entry, dottedPath) !== ''
+}

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { countSubstring, countHostBits, isQuantity } from './grammars.ts'
 import {
@@ -12,27 +13,36 @@ import { invalidFormatMessage } from './wording.ts'
 
 // Finds values that the vCluster control plane accepts in its validation, but fails on later during startup.
 
-/** Checks the range of Service addresses, which the certificates of a new virtual cluster need. */
-export function checkServiceRange({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
-  // Since chart 0.26, private nodes have a setting of their own, which counts if the general one is empty.
-  const usesNetworkingKey =
-    chartMinor >= 26 &&
-    isSectionEnabled(values, 'privateNodes') &&
-    readScalarAtDottedPath(values, 'serviceCIDR') === ''
-  const path = usesNetworkingKey ? 'networking.serviceCIDR' : 'serviceCIDR'
-  const configuredRanges = readScalarAtDottedPath(values, path)
-  const hostBitCounts = configuredRanges.split(',').map(countHostBits)
-  // Null marks an invalid range. The first range must also contain more than one address.
-  const areRangesValid = !hostBitCounts.includes(null) && hostBitCounts[0] !== 0
-  if (configuredRanges === '' || areRangesValid) return []
-  const message = t`"${configuredRanges}" is not a valid address range: use one such as 10.96.0.0/12, or two separated by a comma without spaces.`
-  return [{ path: splitDottedPath(path), message }]
+/** Private nodes exist from chart 0.26 on. */
+const firstMinorWithPrivateNodes = 26
+
+const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
+const initContainerResourcesPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
+
+/** Checks the ranges of Service addresses, which the certificates of a new virtual cluster need. */
+export function* checkServiceRange(input: StartupInput): Generator<StartupRejection> {
+  const dottedPath = getServiceRangePath(input)
+  const rangesText = readScalarAtDottedPath(input.values, dottedPath)
+  if (rangesText === '' || areServiceRangesValid(rangesText.split(','))) return
+  yield {
+    path: splitDottedPath(dottedPath),
+    message: t`"${rangesText}" is not a valid address range: use one such as 10.96.0.0/12, or two separated by a comma without spaces.`,
+  }
 }
 
-const countSlashes = (text: string): number => countSubstring(text, '/')
+/** Private nodes have a setting of their own, which counts if the general one is empty. */
+function getServiceRangePath({ values, chartMinor }: StartupInput): string {
+  const hasPrivateNodes = chartMinor >= firstMinorWithPrivateNodes && isSectionEnabled(values, 'privateNodes')
+  const hasGeneralSetting = readScalarAtDottedPath(values, 'serviceCIDR') !== ''
+  return hasPrivateNodes && !hasGeneralSetting ? 'networking.serviceCIDR' : 'serviceCIDR'
+}
 
-const privateNodesSwitch = [splitDottedPath('privateNodes.enabled')]
-const resourcesPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
+function areServiceRangesValid(ranges: readonly string[]): boolean {
+  const [primaryRange = ''] = ranges
+  const areAllInCidrNotation = ranges.every((range) => countHostBits(range) !== null)
+  const isPrimaryRangeOneAddress = countHostBits(primaryRange) === 0
+  return areAllInCidrNotation && !isPrimaryRangeOneAddress
+}
 
 /**
  * Checks settings that are read only after the API is available, so that the pod runs for minutes before it
@@ -40,32 +50,68 @@ const resourcesPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
  */
 export function* checkLateSettings({ values }: StartupInput): Generator<StartupRejection> {
   if (isSectionEnabled(values, 'privateNodes')) return
-  for (const [path, value] of ['limits', 'requests'].flatMap((kind) =>
-    findSettingEntries(values, `${resourcesPath}.${kind}.*`),
-  ))
-    if (typeof value !== 'string' || !isQuantity(value))
-      yield {
-        path,
-        relatedPaths: privateNodesSwitch,
-        message: t`This value must be a quantity in quotes, such as "100m" or "64Mi".`,
-      }
+  yield* checkInitContainerQuantities(values, 'limits')
+  yield* checkInitContainerQuantities(values, 'requests')
+  for (const [path, replication] of findSettingEntries(values, 'networking.replicateServices.fromHost.[]')) {
+    const message = describeInvalidReplicationFromHost(replication)
+    if (message !== null) yield buildSharedNodesRejection(path, message)
+  }
+  for (const [path, replication] of findSettingEntries(values, 'networking.replicateServices.toHost.[]')) {
+    const message = describeInvalidReplicationToHost(replication)
+    if (message !== null) yield buildSharedNodesRejection(path, message)
+  }
+}
 
-  for (const [path, item] of findSettingEntries(values, 'networking.replicateServices.fromHost.[]')) {
-    const [from, to] = [readScalarAtDottedPath(item, 'from'), readScalarAtDottedPath(item, 'to')]
-    if (countSlashes(from) > 1)
-      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
-    else if (countSlashes(to) !== 1)
-      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(to, 'NAMESPACE/NAME') }
+function* checkInitContainerQuantities(
+  values: JsonObject,
+  section: 'limits' | 'requests',
+): Generator<StartupRejection> {
+  for (const [path, value] of findSettingEntries(values, `${initContainerResourcesPath}.${section}.*`)) {
+    if (typeof value === 'string' && isQuantity(value)) continue
+    yield buildSharedNodesRejection(
+      path,
+      t`This value must be a quantity in quotes, such as "100m" or "64Mi".`,
+    )
   }
-  for (const [path, item] of findSettingEntries(values, 'networking.replicateServices.toHost.[]')) {
-    const [from, to] = [readScalarAtDottedPath(item, 'from'), readScalarAtDottedPath(item, 'to')]
-    if (countSlashes(from) !== 1)
-      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
-    else if (countSlashes(to) > 0)
-      yield {
-        path,
-        relatedPaths: privateNodesSwitch,
-        message: t`"${to}" is not valid: use only the name, because the Service stays in the namespace of the virtual cluster.`,
-      }
-  }
+}
+
+/**
+ * The Service on the host cluster may omit its namespace, but its copy may not. Returns null if both are
+ * valid.
+ */
+function describeInvalidReplicationFromHost(replication: Json): string | null {
+  const hostService = readScalarAtDottedPath(replication, 'from')
+  const virtualService = readScalarAtDottedPath(replication, 'to')
+  if (!isNameOnly(hostService) && !isNamespaceAndName(hostService))
+    return invalidFormatMessage(hostService, 'NAMESPACE/NAME')
+  if (!isNamespaceAndName(virtualService)) return invalidFormatMessage(virtualService, 'NAMESPACE/NAME')
+  return null
+}
+
+/**
+ * The Service in the virtual cluster needs a namespace, and its copy must have none. Returns null if both are
+ * valid.
+ */
+function describeInvalidReplicationToHost(replication: Json): string | null {
+  const virtualService = readScalarAtDottedPath(replication, 'from')
+  const hostService = readScalarAtDottedPath(replication, 'to')
+  if (!isNamespaceAndName(virtualService)) return invalidFormatMessage(virtualService, 'NAMESPACE/NAME')
+  if (isNameOnly(hostService)) return null
+  return t`"${hostService}" is not valid: use only the name, because the Service stays in the namespace of the virtual cluster.`
+}
+
+function isNameOnly(service: string): boolean {
+  return !service.includes('/')
+}
+
+function isNamespaceAndName(service: string): boolean {
+  return countSubstring(service, '/') === 1
+}
+
+/**
+ * Builds a rejection that holds only while private nodes are off, and therefore names their switch as
+ * related.
+ */
+function buildSharedNodesRejection(path: Path, message: string): StartupRejection {
+  return { path, relatedPaths: [privateNodesEnabledPath], message }
 }

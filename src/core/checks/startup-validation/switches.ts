@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { isToleration } from './grammars.ts'
 import {
@@ -11,111 +12,171 @@ import {
 } from './rejection.ts'
 import { notAllowedValueMessage, invalidFormatMessage } from './wording.ts'
 
-// Repeats the checks of switches and their combinations that the vCluster control plane runs at startup. Each
-// rejection is a value that would make it exit. `minor` is the chart's minor version: 36 for 0.36.
+// Repeats the general checks that the vCluster control plane runs at startup: allowed values, settings that
+// exclude or require each other, and the directions of syncs. Each rejection is a value that would make it
+// exit.
 
-/** Checks settings that have a fixed set of values or a format of their own. */
-export function* checkSingleSettings({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  const standard = readScalarAtDottedPath(values, 'policies.podSecurityStandard')
-  const standards = ['privileged', 'baseline', 'restricted']
-  if (standard !== '' && !standards.includes(standard))
-    yield {
-      path: splitDottedPath('policies.podSecurityStandard'),
-      message: notAllowedValueMessage(standard, standards),
-    }
-  for (const [path, toleration] of findSettingEntries(values, 'sync.toHost.pods.enforceTolerations.[]'))
-    if (!isToleration(convertScalarToText(toleration)))
-      yield {
-        path,
-        message: invalidFormatMessage(convertScalarToText(toleration), 'KEY=VALUE:EFFECT, KEY:EFFECT, *'),
-      }
-  const grants = readScalarAtDottedPath(values, 'sync.toHost.gatewayApi.referenceGrants.enabled')
-  const grantModes = ['auto', 'true', 'false']
-  if (chartMinor >= 35 && grants !== '' && !grantModes.includes(grants))
-    yield {
-      path: splitDottedPath('sync.toHost.gatewayApi.referenceGrants.enabled'),
-      message: notAllowedValueMessage(grants, grantModes),
-    }
-}
+// The chart versions to which some checks are limited, as numbers: 21 for 0.21.
+const firstMinorLimitingSqliteReplicas = 21
+const firstMinorCheckingPriorityClasses = 21
+const firstMinorPairingSnapshotSyncs = 21
+const lastMinorWithK0s = 25
+const firstMinorWithNewSchedulers = 26
+const firstMinorCheckingDisruptionBudget = 31
+const lastMinorWithSeveralDistros = 32
+const firstMinorWithReferenceGrants = 35
+const lastMinorPairingSnapshotSyncs = 35
 
 const storePath = 'controlPlane.backingStore'
+const podSecurityStandards = ['privileged', 'baseline', 'restricted']
+const referenceGrantModes = ['auto', 'true', 'false']
+
+/** Checks settings that have a fixed set of values, and the format of tolerations. */
+export function* checkSingleSettings({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  yield* checkEnum(values, 'policies.podSecurityStandard', podSecurityStandards)
+  yield* checkTolerations(values)
+  if (chartMinor >= firstMinorWithReferenceGrants) {
+    yield* checkEnum(values, 'sync.toHost.gatewayApi.referenceGrants.enabled', referenceGrantModes)
+  }
+}
 
 /** Checks settings that exclude or require each other. */
 export function* checkSettingCombinations({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  const isEnabled = (path: string): boolean => isSectionEnabled(values, path)
-  const usesEtcd = ['embedded', 'external', 'deploy'].some((kind) => isEnabled(`${storePath}.etcd.${kind}`))
-  const isSqlite =
-    !usesEtcd && (isEnabled(`${storePath}.database.embedded`) || !isEnabled(`${storePath}.database.external`))
+  if (chartMinor >= firstMinorLimitingSqliteReplicas) yield* checkSqliteHasOneReplica(values)
+  if (chartMinor <= lastMinorWithSeveralDistros) yield* checkOnlyOneDistro(values)
+  if (chartMinor <= lastMinorWithK0s) yield* checkK0sHasNoKubeConfigPaths(values)
+  if (hasVirtualScheduler(values, chartMinor)) yield* checkNodesAreSynced(values)
+  if (chartMinor >= firstMinorCheckingDisruptionBudget) yield* checkDisruptionBudgetHasOneLimit(values)
+}
+
+/** Checks syncs that work in one direction only, or only together. */
+export function* checkSyncDirections({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  yield* checkSyncHasOneDirection(values, 'storageClasses')
+  if (chartMinor >= firstMinorCheckingPriorityClasses)
+    yield* checkSyncHasOneDirection(values, 'priorityClasses')
+  if (chartMinor >= firstMinorPairingSnapshotSyncs && chartMinor <= lastMinorPairingSnapshotSyncs) {
+    yield* checkSnapshotSyncsArePaired(values)
+  }
+}
+
+function* checkEnum(
+  values: JsonObject,
+  dottedPath: string,
+  allowedValues: readonly string[],
+): Generator<StartupRejection> {
+  const value = readScalarAtDottedPath(values, dottedPath)
+  if (value === '' || allowedValues.includes(value)) return
+  yield { path: splitDottedPath(dottedPath), message: notAllowedValueMessage(value, allowedValues) }
+}
+
+function* checkTolerations(values: JsonObject): Generator<StartupRejection> {
+  for (const [path, value] of findSettingEntries(values, 'sync.toHost.pods.enforceTolerations.[]')) {
+    const toleration = convertScalarToText(value)
+    if (isToleration(toleration)) continue
+    yield { path, message: invalidFormatMessage(toleration, 'KEY=VALUE:EFFECT, KEY:EFFECT, *') }
+  }
+}
+
+function* checkSqliteHasOneReplica(values: JsonObject): Generator<StartupRejection> {
   const replicasPath = splitDottedPath('controlPlane.statefulSet.highAvailability.replicas')
-  if (chartMinor >= 21 && isSqlite && (read.number(values, replicasPath) ?? 0) > 1)
+  const replicaCount = read.number(values, replicasPath) ?? 0
+  if (replicaCount > 1 && usesSqlite(values)) {
     yield {
       path: replicasPath,
       relatedPaths: [splitDottedPath(storePath)],
       message: t`The embedded database allows one replica: use 1, or another backing store.`,
     }
-
-  const distros = ['k3s', 'k0s', 'k8s'].filter((name) => isEnabled(`controlPlane.distro.${name}`))
-  if (chartMinor <= 32 && distros.length > 1)
-    yield {
-      path: splitDottedPath('controlPlane.distro'),
-      message: t`Only one distribution can be enabled: disable ${distros.slice(1).join(', ')}.`,
-    }
-  const kubeConfig = read.object(values, splitDottedPath('experimental.virtualClusterKubeConfig'))
-  if (
-    chartMinor <= 25 &&
-    distros[0] === 'k0s' &&
-    Object.values(kubeConfig).some((value) => convertScalarToText(value) !== '')
-  )
-    yield {
-      path: splitDottedPath('experimental.virtualClusterKubeConfig'),
-      message: t`These paths cannot be set with k0s: remove them.`,
-    }
-
-  const isHybrid = chartMinor >= 26 && isEnabled('sync.toHost.pods.hybridScheduling')
-  const hasK8sScheduler =
-    chartMinor >= 26 &&
-    distros[0] !== 'k3s' &&
-    distros[0] !== 'k0s' &&
-    isEnabled('controlPlane.distro.k8s.scheduler')
-  const hasScheduler = isEnabled('controlPlane.advanced.virtualScheduler') || isHybrid || hasK8sScheduler
-  if (hasScheduler && !isEnabled('sync.fromHost.nodes'))
-    yield {
-      path: splitDottedPath('sync.fromHost.nodes.enabled'),
-      message: t`A scheduler in the virtual cluster needs the nodes of the host cluster: enable this sync.`,
-    }
-
-  const budgetPath = splitDottedPath('controlPlane.advanced.podDisruptionBudget')
-  const budget = read.object(values, budgetPath)
-  const hasBothLimits = isSet(budget['minAvailable']) && isSet(budget['maxUnavailable'])
-  if (chartMinor >= 31 && budget['enabled'] === true && hasBothLimits)
-    yield {
-      path: budgetPath,
-      message: t`Set either minAvailable or maxUnavailable, and remove the other; 0 counts as set.`,
-    }
+  }
 }
 
-const isSet = (value: unknown): boolean => value !== undefined && value !== null
+function usesSqlite(values: JsonObject): boolean {
+  const usesEtcd = ['embedded', 'external', 'deploy'].some((kind) =>
+    isSectionEnabled(values, `${storePath}.etcd.${kind}`),
+  )
+  if (usesEtcd) return false
+  if (isSectionEnabled(values, `${storePath}.database.embedded`)) return true
+  // SQLite is also the default if no store is enabled.
+  return !isSectionEnabled(values, `${storePath}.database.external`)
+}
 
-/** Checks syncs that work in one direction only, or only together. */
-export function* checkSyncDirections({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  const firstCheckedMinorByKind = { storageClasses: 0, priorityClasses: 21 }
-  for (const [kind, firstMinor] of Object.entries(firstCheckedMinorByKind))
-    if (
-      chartMinor >= firstMinor &&
-      isSectionEnabled(values, `sync.toHost.${kind}`) &&
-      readScalarAtDottedPath(values, `sync.fromHost.${kind}.enabled`) === 'true'
-    )
-      yield {
-        path: splitDottedPath(`sync.fromHost.${kind}.enabled`),
-        message: t`${kind} can be synced in one direction only: disable one of them.`,
-      }
+/** Lists the enabled Kubernetes distributions in the order of their precedence. */
+function listEnabledDistros(values: JsonObject): readonly string[] {
+  return ['k3s', 'k0s', 'k8s'].filter((distro) => isSectionEnabled(values, `controlPlane.distro.${distro}`))
+}
 
-  const snapshotPaths = ['volumeSnapshots', 'volumeSnapshotContents'].map((kind) => `sync.toHost.${kind}`)
-  const disabledPaths = snapshotPaths.filter((path) => !isSectionEnabled(values, path))
-  if (chartMinor >= 21 && chartMinor <= 35 && disabledPaths.length === 1)
+function getActiveDistro(values: JsonObject): string {
+  return listEnabledDistros(values)[0] ?? 'k8s'
+}
+
+function* checkOnlyOneDistro(values: JsonObject): Generator<StartupRejection> {
+  const [, ...extraDistros] = listEnabledDistros(values)
+  if (extraDistros.length === 0) return
+  yield {
+    path: splitDottedPath('controlPlane.distro'),
+    message: t`Only one distribution can be enabled: disable ${extraDistros.join(', ')}.`,
+  }
+}
+
+function* checkK0sHasNoKubeConfigPaths(values: JsonObject): Generator<StartupRejection> {
+  if (getActiveDistro(values) !== 'k0s') return
+  const path = splitDottedPath('experimental.virtualClusterKubeConfig')
+  const hasFilePaths = Object.values(read.object(values, path)).some(
+    (value) => convertScalarToText(value) !== '',
+  )
+  if (hasFilePaths) yield { path, message: t`These paths cannot be set with k0s: remove them.` }
+}
+
+/** Three settings start a scheduler in the virtual cluster. */
+function hasVirtualScheduler(values: JsonObject, chartMinor: number): boolean {
+  if (isSectionEnabled(values, 'controlPlane.advanced.virtualScheduler')) return true
+  if (chartMinor < firstMinorWithNewSchedulers) return false
+  if (isSectionEnabled(values, 'sync.toHost.pods.hybridScheduling')) return true
+  return getActiveDistro(values) === 'k8s' && isSectionEnabled(values, 'controlPlane.distro.k8s.scheduler')
+}
+
+function* checkNodesAreSynced(values: JsonObject): Generator<StartupRejection> {
+  if (isSectionEnabled(values, 'sync.fromHost.nodes')) return
+  yield {
+    path: splitDottedPath('sync.fromHost.nodes.enabled'),
+    message: t`A scheduler in the virtual cluster needs the nodes of the host cluster: enable this sync.`,
+  }
+}
+
+function* checkDisruptionBudgetHasOneLimit(values: JsonObject): Generator<StartupRejection> {
+  const path = splitDottedPath('controlPlane.advanced.podDisruptionBudget')
+  const { enabled, minAvailable = null, maxUnavailable = null } = read.object(values, path)
+  const hasBothLimits = minAvailable !== null && maxUnavailable !== null
+  if (enabled === true && hasBothLimits) {
     yield {
-      path: splitDottedPath(`${disabledPaths[0] ?? ''}.enabled`),
-      relatedPaths: snapshotPaths.map(splitDottedPath),
-      message: t`volumeSnapshots and volumeSnapshotContents can only be synced together: enable both or neither.`,
+      path,
+      message: t`Set either minAvailable or maxUnavailable, and remove the other; 0 counts as set.`,
     }
+  }
+}
+
+function* checkSyncHasOneDirection(values: JsonObject, kind: string): Generator<StartupRejection> {
+  const fromHostSwitchPath = `sync.fromHost.${kind}.enabled`
+  const isSyncedToHost = isSectionEnabled(values, `sync.toHost.${kind}`)
+  // Compared as text, both `true` and `"true"` count.
+  const isSyncedFromHost = readScalarAtDottedPath(values, fromHostSwitchPath) === 'true'
+  if (isSyncedToHost && isSyncedFromHost) {
+    yield {
+      path: splitDottedPath(fromHostSwitchPath),
+      message: t`${kind} can be synced in one direction only: disable one of them.`,
+    }
+  }
+}
+
+function* checkSnapshotSyncsArePaired(values: JsonObject): Generator<StartupRejection> {
+  const snapshotsSection = 'sync.toHost.volumeSnapshots'
+  const contentsSection = 'sync.toHost.volumeSnapshotContents'
+  const areSnapshotsSynced = isSectionEnabled(values, snapshotsSection)
+  const areContentsSynced = isSectionEnabled(values, contentsSection)
+  if (areSnapshotsSynced === areContentsSynced) return
+  const disabledSection = areSnapshotsSynced ? contentsSection : snapshotsSection
+  yield {
+    path: splitDottedPath(`${disabledSection}.enabled`),
+    relatedPaths: [splitDottedPath(snapshotsSection), splitDottedPath(contentsSection)],
+    message: t`volumeSnapshots and volumeSnapshotContents can only be synced together: enable both or neither.`,
+  }
 }

@@ -12,44 +12,61 @@ import {
 } from './rejection.ts'
 import { exactlyOneMessage, missingSettingMessage, invalidFormatMessage } from './wording.ts'
 
-/**
- * Checks the webhooks in `policies.centralAdmission` as the vCluster control plane does at startup. Each
- * rejection would make it exit.
- */
-export const checkAdmissionWebhooks = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
-  ['validatingWebhooks', 'mutatingWebhooks']
-    .flatMap((kind) => findSettingEntries(values, `policies.centralAdmission.${kind}.[].webhooks.[]`))
-    .flatMap(([path, webhook]) => [
-      ...findShapeMismatches(webhookShape, webhook, path, { shouldIgnoreKeyCase: true }),
-      ...checkClientConfig(read.object(webhook, ['clientConfig']), [...path, 'clientConfig'], chartMinor),
-    ])
+// Checks the webhooks in `policies.centralAdmission` as the vCluster control plane does at startup. Each
+// rejection is a value that would make it exit.
 
-function checkClientConfig(config: Json, path: Path, minor: number): readonly StartupRejection[] {
-  const bundle = readScalarAtDottedPath(config, 'caBundle')
-  if (bundle !== '' && isBase64(bundle) && !hasCertificate(bundle))
-    return [{ path: [...path, 'caBundle'], message: t`This CA bundle contains no PEM certificate.` }]
-  const service = getAtPath(config, ['service']) ?? null
-  const url = getAtPath(config, ['url']) ?? null
-  if (service === null && url === null) return [{ path, message: exactlyOneMessage(['service', 'url']) }]
-  const missingKey = ['name', 'namespace'].find((key) => readScalarAtDottedPath(service ?? {}, key) === '')
-  if (service !== null && missingKey !== undefined)
-    return [{ path: [...path, 'service'], message: missingSettingMessage(missingKey) }]
-  return url === null || isGoUrl(readScalarAtDottedPath(config, 'url'), minor)
-    ? []
-    : [
-        {
-          path: [...path, 'url'],
-          message: invalidFormatMessage(readScalarAtDottedPath(config, 'url'), 'https://HOST:PORT/PATH'),
-        },
-      ]
+const pemCertificatePattern =
+  /-----BEGIN CERTIFICATE-----(?<body>[A-Za-z0-9+/=\s]+)-----END CERTIFICATE-----/g
+
+/** A certificate is a DER sequence, whose first bytes look like this in base64. */
+const derSequencePrefix = 'MI'
+
+export function* checkAdmissionWebhooks({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  for (const listName of ['validatingWebhooks', 'mutatingWebhooks']) {
+    const webhooks = findSettingEntries(values, `policies.centralAdmission.${listName}.[].webhooks.[]`)
+    for (const [webhookPath, webhook] of webhooks) {
+      yield* findShapeMismatches(webhookShape, webhook, webhookPath, { shouldIgnoreKeyCase: true })
+      const clientConfig = read.object(webhook, ['clientConfig'])
+      const rejection = checkClientConfig(clientConfig, [...webhookPath, 'clientConfig'], chartMinor)
+      if (rejection) yield rejection
+    }
+  }
 }
 
-/**
- * Checks whether there is a PEM block with a DER sequence, whose base64 starts with `MI`. The certificate
- * itself is not checked.
- */
-function hasCertificate(bundle: string): boolean {
-  const pem = decodeBase64(bundle.replaceAll(/\s/g, '')) ?? ''
-  const blocks = pem.matchAll(/-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]+)-----END CERTIFICATE-----/g)
-  return [...blocks].some(([, block = '']) => /^\s*MI/.test(block) && isBase64(block.replaceAll(/\s/g, '')))
+/** Returns the first mistake in the `clientConfig` of a webhook, or null. */
+function checkClientConfig(clientConfig: Json, path: Path, chartMinor: number): StartupRejection | null {
+  if (lacksCertificate(readScalarAtDottedPath(clientConfig, 'caBundle'))) {
+    return { path: [...path, 'caBundle'], message: t`This CA bundle contains no PEM certificate.` }
+  }
+  const service = getAtPath(clientConfig, ['service']) ?? null
+  const hasUrl = (getAtPath(clientConfig, ['url']) ?? null) !== null
+  if (service === null && !hasUrl) return { path, message: exactlyOneMessage(['service', 'url']) }
+  if (service !== null) {
+    const missingKey = ['name', 'namespace'].find((key) => readScalarAtDottedPath(service, key) === '')
+    if (missingKey) return { path: [...path, 'service'], message: missingSettingMessage(missingKey) }
+  }
+  const url = readScalarAtDottedPath(clientConfig, 'url')
+  if (hasUrl && !isGoUrl(url, chartMinor)) {
+    return { path: [...path, 'url'], message: invalidFormatMessage(url, 'https://HOST:PORT/PATH') }
+  }
+  return null
+}
+
+/** Whether a CA bundle is set and is valid base64, but has no PEM block that looks like a certificate. */
+function lacksCertificate(caBundle: string): boolean {
+  if (caBundle === '' || !isBase64(caBundle)) return false
+  const pemText = decodeBase64(removeWhitespace(caBundle)) ?? ''
+  for (const match of pemText.matchAll(pemCertificatePattern)) {
+    const body = match.groups?.['body'] ?? ''
+    if (startsLikeCertificate(body) && isBase64(removeWhitespace(body))) return false
+  }
+  return true
+}
+
+function startsLikeCertificate(pemBody: string): boolean {
+  return pemBody.trimStart().startsWith(derSequencePrefix)
+}
+
+function removeWhitespace(text: string): string {
+  return text.replaceAll(/\s/g, '')
 }

@@ -1,13 +1,16 @@
 import { t } from '../../../i18n/index.ts'
 
-// Messages that several checks of the control plane's startup share.
+// The messages about invalid values that several of our copies of the control plane's startup checks share.
 
-const truncate = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text)
+const maxQuotedLength = 60
+
+const truncate = (text: string): string =>
+  text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text
 
 export const missingSettingMessage = (name: string): string => t`${name} is missing.`
 
-export const invalidFormatMessage = (text: string, form: string): string =>
-  t`"${truncate(text)}" is not valid: use ${form}.`
+export const invalidFormatMessage = (text: string, expectedFormat: string): string =>
+  t`"${truncate(text)}" is not valid: use ${expectedFormat}.`
 
 export const invalidNamespaceMessage = (text: string): string =>
   t`"${truncate(text)}" is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens.`

@@ -5,39 +5,34 @@ import { t } from '../../../i18n/index.ts'
 // A user can accept a finding, so that it is no longer reported, with a comment at its setting in the values
 // file. This file reads, adds and removes those comments.
 
-/** The ID of the rule that reports accept comments without effect. */
-export const unusedAcceptRuleId = 'accept-unused'
-export const getUnusedAcceptTexts = () => ({
-  title: t`Comment accepts nothing`,
-  why: t`A comment without effect hides what is really accepted.`,
-})
-
-/** A parsed comment of the form `# vcluster-wizard: accept RULE until 2027-03-31: reason`. */
-export interface AcceptComment {
+/** What an accept comment says: `# vcluster-wizard: accept RULE until 2027-03-31: REASON`. */
+export interface Acceptance {
   readonly rule: string
   /** Empty if the comment has none, which is a mistake. */
   readonly reason: string
   /** The last day on which the comment applies, or null if it never expires. */
   readonly until: string | null
-  /** The line of the comment, from 1. */
-  readonly line: number
-  /** The line with the setting: the same one, or the next one with a setting. Null at the end of a file. */
-  readonly settingLine: number | null
-  /** Whether the comment is above the first setting. There, it also accepts findings that have no line. */
-  readonly isFirst: boolean
+}
+
+/** An accept comment that was found in a text. Line numbers count from 1. */
+export interface AcceptComment extends Acceptance {
+  readonly lineNumber: number
+  /** The setting that the comment belongs to: on its own line, or else the next one. Null if none follows. */
+  readonly settingLineNumber: number | null
+  /** A comment at the first setting also accepts findings that have no line. */
+  readonly belongsToFirstSetting: boolean
 }
 
 /** Every accept comment contains this text, so files without it need no parsing. */
 const commentMark = 'vcluster-wizard:'
 
-/**
- * Captures the rule, the optional date and the optional reason of
- * `# vcluster-wizard: accept RULE until DATE: reason`.
- */
+/** Matches `# vcluster-wizard: accept RULE until DATE: REASON`. The date and the reason are optional. */
 const commentPattern =
-  /(?:^|\s)#\s*vcluster-wizard:\s*accept\s+([\w-]+)(?:\s+until\s+(\d{4}-\d\d-\d\d))?\s*(?::\s*(\S.*))?$/
+  /(?:^|\s)#\s*vcluster-wizard:\s*accept\s+(?<rule>[\w-]+)(?:\s+until\s+(?<until>\d{4}-\d\d-\d\d))?\s*(?::\s*(?<reason>\S.*))?$/
 
-const hasNoSetting = (line: string): boolean => /^\s*(?:#|---|$)/.test(line)
+/** Matches a blank line, a line with only a comment, and the `---` between YAML documents. */
+const lineWithoutSettingPattern = /^\s*(?:#|---|$)/
+const indentationPattern = /^ */
 
 /**
  * Finds the accept comments in a text, which may also be a file with embedded values, such as an Argo CD
@@ -46,32 +41,30 @@ const hasNoSetting = (line: string): boolean => /^\s*(?:#|---|$)/.test(line)
 export function findAcceptComments(text: string): readonly AcceptComment[] {
   if (!text.includes(commentMark)) return []
   const lines = text.split(/\r?\n/)
-  const firstSettingIndex = lines.findIndex((line) => !hasNoSetting(line))
-  return lines.flatMap((line, index) => {
-    if (!line.includes(commentMark)) return []
-    const [, rule, until = null, reason = ''] = commentPattern.exec(line) ?? []
-    if (rule === undefined) return []
-    const settingIndex = hasNoSetting(line)
-      ? lines.findIndex((laterLine, laterIndex) => laterIndex > index && !hasNoSetting(laterLine))
-      : index
-    return [
-      {
-        rule,
-        reason: reason.trim(),
-        until,
-        line: index + 1,
-        settingLine: settingIndex < 0 ? null : settingIndex + 1,
-        isFirst: settingIndex === firstSettingIndex,
-      },
-    ]
-  })
+  const firstSettingLineNumber = findSettingLineNumber(lines, 0)
+  const comments: AcceptComment[] = []
+  for (const [lineIndex, line] of lines.entries()) {
+    const content = parseAcceptComment(line)
+    if (!content) continue
+    const settingLineNumber = findSettingLineNumber(lines, lineIndex)
+    const belongsToFirstSetting = settingLineNumber === firstSettingLineNumber
+    comments.push({ ...content, lineNumber: lineIndex + 1, settingLineNumber, belongsToFirstSetting })
+  }
+  return comments
 }
 
-/** The content of a new accept comment. */
-export interface Acceptance {
-  readonly rule: string
-  readonly reason: string
-  readonly until: string | null
+function parseAcceptComment(line: string): Acceptance | null {
+  if (!line.includes(commentMark)) return null
+  const { rule, until = null, reason = '' } = commentPattern.exec(line)?.groups ?? {}
+  return rule === undefined ? null : { rule, reason: reason.trim(), until }
+}
+
+/** Returns the number of the first line with a setting, at or after `startIndex`. */
+function findSettingLineNumber(lines: readonly string[], startIndex: number): number | null {
+  const settingIndex = lines.findIndex(
+    (line, index) => index >= startIndex && !lineWithoutSettingPattern.test(line),
+  )
+  return settingIndex < 0 ? null : settingIndex + 1
 }
 
 /**
@@ -81,29 +74,48 @@ export interface Acceptance {
 export function addAcceptComment(
   text: string,
   pathsPerFinding: readonly (readonly Path[])[],
-  { rule, reason, until }: Acceptance,
+  content: Acceptance,
 ): string {
-  const locate = createYamlLocator(text)
-  const lineNumbers = pathsPerFinding.map(
-    (paths) => paths.map(locate).find((place) => place !== null)?.startLine ?? 1,
-  )
-  const lines = text.split('\n')
-  const untilClause = until === null ? '' : ` until ${until}`
-  const commentText = `# ${commentMark} accept ${rule}${untilClause}: ${reason.replaceAll(/\s+/g, ' ').trim()}`
+  const locateSetting = createYamlLocator(text)
+  const lineNumbers = pathsPerFinding.map((paths) => {
+    const location = paths.map(locateSetting).find((candidate) => candidate !== null)
+    return location?.startLine ?? 1
+  })
   // Insert from the bottom up, so that the remaining line numbers stay valid.
-  for (const line of [...new Set(lineNumbers)].toSorted((a, b) => b - a)) {
-    const settingLine = lines[line - 1] ?? ''
-    const [indent = ''] = /^ */.exec(settingLine) ?? []
-    lines.splice(line - 1, 0, `${indent}${commentText}${settingLine.endsWith('\r') ? '\r' : ''}`)
+  const descendingLineNumbers = [...new Set(lineNumbers)].toSorted((a, b) => b - a)
+  const comment = formatAcceptComment(content)
+  const lines = text.split('\n')
+  for (const lineNumber of descendingLineNumbers) {
+    const lineIndex = lineNumber - 1
+    const settingLine = lines[lineIndex] ?? ''
+    const [indentation = ''] = indentationPattern.exec(settingLine) ?? []
+    const carriageReturn = settingLine.endsWith('\r') ? '\r' : ''
+    lines.splice(lineIndex, 0, `${indentation}${comment}${carriageReturn}`)
   }
   return lines.join('\n')
 }
 
-/** Removes the accept comment from a line (counted from 1), and the line too if nothing else is on it. */
-export function removeAcceptComment(text: string, line: number): string {
-  const lines = text.split('\n')
-  const remainingText = (lines[line - 1] ?? '').replace(/\r$/, '').replace(commentPattern, '')
-  return (
-    remainingText.trim() === '' ? lines.toSpliced(line - 1, 1) : lines.with(line - 1, remainingText)
-  ).join('\n')
+function formatAcceptComment({ rule, reason, until }: Acceptance): string {
+  const untilClause = until === null ? '' : ` until ${until}`
+  const oneLineReason = reason.replaceAll(/\s+/g, ' ').trim()
+  return `# ${commentMark} accept ${rule}${untilClause}: ${oneLineReason}`
 }
+
+/** Removes the accept comment from a line (counted from 1), and the line too if nothing else is on it. */
+export function removeAcceptComment(text: string, lineNumber: number): string {
+  const lines = text.split('\n')
+  const lineIndex = lineNumber - 1
+  const line = (lines[lineIndex] ?? '').replace(/\r$/, '')
+  const lineWithoutComment = line.replace(commentPattern, '')
+  if (lineWithoutComment.trim() === '') return lines.toSpliced(lineIndex, 1).join('\n')
+  return lines.with(lineIndex, lineWithoutComment).join('\n')
+}
+
+/** The ID of the rule that reports an accept comment without effect. */
+export const unusedAcceptRuleId = 'accept-unused'
+
+/** Returns the title and the rationale of that rule, for its findings and for the list of all rules. */
+export const getUnusedAcceptTexts = () => ({
+  title: t`Comment accepts nothing`,
+  why: t`A comment without effect hides what is really accepted.`,
+})

@@ -15,26 +15,34 @@ import type { TeamRule } from './team.ts'
 // them to the same form as the built-in rules.
 
 /**
- * Limits the validation work of all rules of a team together. Schemas have no references, so a rule costs at
- * most the size of its schema times that of the values. Real rules need a thousandth of the limit.
+ * Limits the work of all rules of a team together. Schemas have no references, so a validation takes at most
+ * one step for each pair of a schema node and a value node.
  */
 export interface TeamRuleBudget {
-  left: number
+  remainingSteps: number
 }
-export const maxTeamRuleWork = 10_000_000
 
-/** Nobody would read more. */
-const maxProblems = 20
+/** Real rules need a thousandth of this. */
+export const maxTeamRuleSteps = 10_000_000
+
+/** A longer list of findings for one rule would not be read. */
+const maxFindingsPerRule = 20
+const maxQuotedValueLength = 80
+
+type RuleCheck = (context: RuleContext) => readonly RawFinding[]
+
+/** Lists the paths in a value that violate a schema. Returns null if that takes too much work. */
+type ViolationFinder = (value: Json) => readonly Path[] | null
 
 /**
  * Converts a team's rule, so that fixes, placeholders and running clusters are treated as for built-in rules.
  */
-export function convertTeamRule(teamRule: TeamRule, team: string, budget: TeamRuleBudget): Rule {
-  const { id, title, reason, severity = 'error', link, purpose } = teamRule
-  const findProblems =
-    teamRule.objects === undefined
-      ? createValuesCheck(teamRule, budget)
-      : createObjectsCheck(teamRule, budget)
+export function convertTeamRule(teamRule: TeamRule, teamName: string, budget: TeamRuleBudget): Rule {
+  const { id, title, reason, severity = 'error', link, purpose: requiredPurpose } = teamRule
+  const hasObjectsSchema = teamRule.objects !== undefined
+  const listFindings = hasObjectsSchema
+    ? createObjectsCheck(teamRule, budget)
+    : createValuesCheck(teamRule, budget)
   const fix = convertFix(teamRule)
   return {
     id,
@@ -42,12 +50,12 @@ export function convertTeamRule(teamRule: TeamRule, team: string, budget: TeamRu
     title,
     why: reason,
     docs: link === undefined ? [] : [link],
-    teamName: team,
+    teamName,
     check(context) {
-      if (purpose !== undefined && purpose !== context.cluster.intent) return []
-      return findProblems(context)
-        .slice(0, maxProblems)
-        .map((problem) => ({ ...problem, ...(fix && { fix }) }))
+      const clusterPurpose = context.cluster.intent
+      if (requiredPurpose !== undefined && requiredPurpose !== clusterPurpose) return []
+      const findings = listFindings(context).slice(0, maxFindingsPerRule)
+      return fix ? findings.map((finding) => ({ ...finding, fix })) : findings
     },
     examples: { bad: [], good: [] },
   }
@@ -55,138 +63,180 @@ export function convertTeamRule(teamRule: TeamRule, team: string, budget: TeamRu
 
 function convertFix({ fix }: TeamRule): Fix | null {
   if (!fix) return null
-  const edits = Object.entries(fix.set).map(([key, value]): Edit => {
-    const path = parseValuesPath(key) ?? []
+  const edits = Object.entries(fix.set).map(([pathText, value]): Edit => {
+    const path = parseValuesPath(pathText) ?? []
     return value === null ? { op: 'unset', path } : { op: 'set', path, value }
   })
   return { kind: 'safe', title: fix.title, patch: { edits } }
 }
 
-type ProblemFinder = (context: RuleContext) => readonly RawFinding[]
-
 /**
- * Creates the check of a rule about the values. It applies the schema to each setting that matches the path
- * `setting`, or to all values.
+ * Creates the check of a rule about the values. It applies the schema to each setting that matches the rule's
+ * `setting`, or else to the values as a whole.
  */
-function createValuesCheck(
-  { reason, setting, values: schema = true }: TeamRule,
-  budget: TeamRuleBudget,
-): ProblemFinder {
-  const root = setting === undefined ? [] : (parseValuesPath(setting) ?? [])
-  const findViolations = createViolationFinder(schema, budget)
-  const fixedPrefix = root.slice(0, root.includes('*') ? root.indexOf('*') : root.length)
+function createValuesCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleCheck {
+  const { reason, setting } = teamRule
+  const settingPath = setting === undefined ? [] : (parseValuesPath(setting) ?? [])
+  const pathBeforeWildcard = cutAtWildcard(settingPath)
+  const findViolations = createViolationFinder(teamRule.values, budget)
   return ({ values, catalog }) => {
-    if (!supportsSetting(catalog, fixedPrefix))
-      return [{ paths: [], message: t`${reason} Chart ${catalog.minor} has no setting ${formatPath(root)}.` }]
-    return expandPath(values, root).flatMap((field): readonly RawFinding[] => {
-      const violations = findViolations(field.value)
-      if (!violations) return [buildUncheckedProblem(reason, [field.path])]
-      return violations.map((path) => {
-        const fullPath = [...field.path, ...path]
-        return {
-          paths: [fullPath],
-          message: `${reason}${describeRejectedValue(getAtPath(values, fullPath))}`,
-        }
+    if (!supportsSetting(catalog, pathBeforeWildcard)) {
+      return [
+        {
+          paths: [],
+          message: t`${reason} Chart ${catalog.minor} has no setting ${formatPath(settingPath)}.`,
+        },
+      ]
+    }
+    return expandPath(values, settingPath).flatMap((match) => {
+      const relativePaths = findViolations(match.value)
+      if (!relativePaths) return [buildTooLargeFinding(reason, [match.path])]
+      return relativePaths.map((relativePath) => {
+        const path = [...match.path, ...relativePath]
+        return { paths: [path], message: describeViolation(reason, getAtPath(values, path)) }
       })
     })
   }
 }
 
-/**
- * Creates the check of a rule about rendered objects. It applies the schema to the `field` of each object of
- * a `kind`. Fields with a placeholder, which another tool fills in later, are not judged.
- */
-function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): ProblemFinder {
-  const { reason, setting, kind, field = '', objects: schema = true } = teamRule
-  const paths = setting === undefined ? [] : [parseValuesPath(setting) ?? []]
-  const findViolations = createViolationFinder(schema, budget)
-  return ({ renderedChart }) =>
-    (renderedChart?.objects ?? [])
-      .filter((object) => kind === undefined || object['kind'] === kind)
-      .flatMap((object): readonly RawFinding[] => {
-        const placeholderPaths = findPlaceholderPaths(object)
-        const violationsPerField = expandPath(object, parseValuesPath(field) ?? []).map(
-          (match) => findViolations(match.value)?.map((path) => [...match.path, ...path]) ?? null,
-        )
-        // Null means that the check would take too much work.
-        if (violationsPerField.includes(null)) return [buildUncheckedProblem(reason, paths)]
-        // Report only one finding for each object, because its containers often have the same fault.
-        const path = violationsPerField
-          .flatMap((violations) => violations ?? [])
-          .find(
-            (violation) =>
-              !placeholderPaths.some((placeholderPath) => isPathPrefix(violation, placeholderPath)),
-          )
-        if (!path) return []
-        const name = `${read.scalarAsString(object, ['kind'])} ${read.scalarAsString(object, ['metadata', 'name'])}`
-        const location = path.length === 0 ? name : `${name}, ${formatPath(path)}`
-        return [
-          { paths, message: `${reason}${describeRejectedValue(getAtPath(object, path))} (${location})` },
-        ]
-      })
+function cutAtWildcard(path: Path): Path {
+  return path.includes('*') ? path.slice(0, path.indexOf('*')) : path
 }
 
 /**
- * Lists the values at a path, in which `[]` stands for all items and `*` for all keys. A missing key of a map
- * that exists counts as null.
+ * Creates the check of a rule about rendered objects. It applies the schema to the rule's `field` in each
+ * object of the rule's `kind`. An object gets at most one finding, because its containers often have the same
+ * violation.
  */
-function expandPath(value: Json, [key, ...rest]: Path, parentPath: Path = []): readonly PathValue[] {
+function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleCheck {
+  const { reason, setting, kind, field = '' } = teamRule
+  const findingPaths = setting === undefined ? [] : [parseValuesPath(setting) ?? []]
+  const fieldPath = parseValuesPath(field) ?? []
+  const findViolations = createViolationFinder(teamRule.objects, budget)
+  return ({ renderedChart }) => {
+    const findings: RawFinding[] = []
+    for (const object of renderedChart?.objects ?? []) {
+      if (kind !== undefined && object['kind'] !== kind) continue
+      const violationPaths = findViolationsInObject(object, fieldPath, findViolations)
+      if (!violationPaths) {
+        findings.push(buildTooLargeFinding(reason, findingPaths))
+        continue
+      }
+      const path = findPathWithoutPlaceholder(object, violationPaths)
+      if (path) findings.push({ paths: findingPaths, message: describeObjectViolation(reason, object, path) })
+    }
+    return findings
+  }
+}
+
+/**
+ * Lists the violations in all fields that match `fieldPath`. Returns null if one of them takes too much work.
+ */
+function findViolationsInObject(
+  object: JsonObject,
+  fieldPath: Path,
+  findViolations: ViolationFinder,
+): readonly Path[] | null {
+  const violationPaths: Path[] = []
+  let isComplete = true
+  for (const match of expandPath(object, fieldPath)) {
+    const relativePaths = findViolations(match.value)
+    if (!relativePaths) {
+      isComplete = false
+      continue
+    }
+    for (const relativePath of relativePaths) violationPaths.push([...match.path, ...relativePath])
+  }
+  return isComplete ? violationPaths : null
+}
+
+/**
+ * Returns the first path whose value contains no placeholder. Another tool fills those in later, so we cannot
+ * judge them.
+ */
+function findPathWithoutPlaceholder(object: JsonObject, paths: readonly Path[]): Path | undefined {
+  const placeholderPaths = findPlaceholderPaths(object)
+  const containsPlaceholder = (path: Path): boolean =>
+    placeholderPaths.some((placeholderPath) => isPathPrefix(path, placeholderPath))
+  return paths.find((path) => !containsPlaceholder(path))
+}
+
+/**
+ * Lists the values at a path, in which `[]` stands for all items and `*` for all keys. If only the last key
+ * is missing from its map, the value is null, so that a schema can require it.
+ */
+function expandPath(value: Json, [key, ...remainingKeys]: Path, parentPath: Path = []): readonly PathValue[] {
   if (key === undefined) return [{ path: parentPath, value }]
-  const isWildcard = key === '*' ? isObject(value) : key === '[]' && Array.isArray(value)
-  return (isWildcard ? Object.keys(value as JsonObject) : [key]).flatMap((childKey) => {
+  const selectsAllChildren = (key === '*' && isObject(value)) || (key === '[]' && Array.isArray(value))
+  const childKeys = selectsAllChildren ? Object.keys(value as JsonObject) : [key]
+  return childKeys.flatMap((childKey) => {
     const path = [...parentPath, childKey]
     const child = getAtPath(value, [childKey])
-    if (child !== undefined) return expandPath(child, rest, path)
-    return rest.length === 0 && isObject(value) ? [{ path, value: null }] : []
+    if (child !== undefined) return expandPath(child, remainingKeys, path)
+    const isLastKeyOfMap = remainingKeys.length === 0 && isObject(value)
+    return isLastKeyOfMap ? [{ path, value: null }] : []
   })
 }
 
-/** Returns a sentence such as ` "standard" is not allowed.`, or '' if the value is not a scalar. */
-function describeRejectedValue(value: Json | undefined): string {
-  if (value === undefined || typeof value === 'object') return ''
-  const text = JSON.stringify(value)
-  return ` ${t`${text.length > 80 ? `${text.slice(0, 80)}…` : text} is not allowed.`}`
+/** Returns the rule's reason. For a scalar, it adds a sentence such as `"standard" is not allowed.` */
+function describeViolation(reason: string, value: Json | undefined): string {
+  if (value === undefined || typeof value === 'object') return reason
+  const json = JSON.stringify(value)
+  const shownValue = json.length > maxQuotedValueLength ? `${json.slice(0, maxQuotedValueLength)}…` : json
+  const sentence = t`${shownValue} is not allowed.`
+  return `${reason} ${sentence}`
 }
 
-const buildUncheckedProblem = (reason: string, paths: readonly Path[]): RawFinding => ({
-  paths,
-  message: t`${reason} This could not be checked, because the values are too large.`,
-})
+/** Describes a violation together with its place, such as `(Service demo, spec.type)`. */
+function describeObjectViolation(reason: string, object: JsonObject, path: Path): string {
+  const kindAndName = `${read.scalarAsString(object, ['kind'])} ${read.scalarAsString(object, ['metadata', 'name'])}`
+  const place = path.length === 0 ? kindAndName : `${kindAndName}, ${formatPath(path)}`
+  return `${describeViolation(reason, getAtPath(object, path))} (${place})`
+}
 
-/**
- * Returns a function that lists the paths at which a value violates a schema. It returns null if that takes
- * too much work.
- */
+function buildTooLargeFinding(reason: string, paths: readonly Path[]): RawFinding {
+  return { paths, message: t`${reason} This could not be checked, because the values are too large.` }
+}
+
+/** In JSON Schema, `true` is the schema that accepts everything, and `false` the one that accepts nothing. */
 function createViolationFinder(
-  schema: JsonObject | boolean,
+  schema: JsonObject | boolean | undefined,
   budget: TeamRuleBudget,
-): (value: Json) => readonly Path[] | null {
-  const rootSchema = isObject(schema) ? schema : { allOf: [schema] }
+): ViolationFinder {
+  const rootSchema = isObject(schema) ? schema : { allOf: [schema ?? true] }
   const schemaSize = countNodes(rootSchema)
+  const stopsAtFirstError = false
   let validator: SchemaValidator | null = null
   return (value) => {
-    const cost = schemaSize * countNodes(value)
-    if (cost > budget.left) return null
-    budget.left -= cost
-    const stopsAtFirstError = false
+    const stepCount = schemaSize * countNodes(value)
+    if (stepCount > budget.remainingSteps) return null
+    budget.remainingSteps -= stepCount
     validator ??= new SchemaValidator(rootSchema, stopsAtFirstError)
-    try {
-      // The type of the validator is narrower than what it accepts.
-      const instance = value as JsonObject
-      const paths = explainErrors(rootSchema, instance, validator.validate(instance)).map(
-        ({ path = [] }) => path,
-      )
-      return [...new Map(paths.map((path) => [formatPath(path), path])).values()]
-    } catch (error) {
-      // A pattern takes too much work, or there are hundreds of thousands of violations.
-      if (error instanceof HelmError || error instanceof RangeError) return null
-      throw error
-    }
+    // The type of the validator is narrower than what it accepts.
+    return listViolationPaths(validator, rootSchema, value as JsonObject)
+  }
+}
+
+/** Lists each path once. Returns null if the validator gives up. */
+function listViolationPaths(
+  validator: SchemaValidator,
+  schema: JsonObject,
+  value: JsonObject,
+): readonly Path[] | null {
+  try {
+    const violations = explainErrors(schema, value, validator.validate(value))
+    const pathsByText = new Map(violations.map(({ path = [] }) => [formatPath(path), path]))
+    return [...pathsByText.values()]
+  } catch (error) {
+    // A `HelmError` means that a pattern takes too much work, and a `RangeError` that there are hundreds of
+    // thousands of violations.
+    if (error instanceof HelmError || error instanceof RangeError) return null
+    throw error
   }
 }
 
 /** Counts the maps, lists and scalars in a value. */
-const countNodes = (value: Json): number =>
-  typeof value === 'object' && value !== null
-    ? Object.values(value).reduce((sum: number, child: Json) => sum + countNodes(child), 1)
-    : 1
+function countNodes(value: Json): number {
+  if (typeof value !== 'object' || value === null) return 1
+  return Object.values(value).reduce((sum: number, child: Json) => sum + countNodes(child), 1)
+}

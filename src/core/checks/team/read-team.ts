@@ -15,7 +15,7 @@ import { formatPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { unusedAcceptRuleId } from './comments.ts'
 import { fileRuleIds } from './file-rules.ts'
-import type { Team } from './team.ts'
+import type { Team, TeamRule } from './team.ts'
 import schema from './team.schema.json'
 
 // Parses and validates `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities and
@@ -28,6 +28,9 @@ export interface TeamProblem {
   readonly column: number
 }
 
+/** A problem whose place is still a path in the YAML of the file, such as `rules.0.id`. */
+type ProblemAtPath = Pick<HelmRejection, 'message' | 'path'>
+
 export type ReadTeamResult =
   | { readonly ok: true; readonly team: Team }
   | { readonly ok: false; readonly problems: readonly TeamProblem[] }
@@ -35,127 +38,149 @@ export type ReadTeamResult =
 /** `cleanPaste` restores lost indentation from known chart settings, and this file has none of them. */
 const noKnownSettings: KnownSettingsTree = { data: null, children: new Map() }
 
+/** Created on first use. */
 let validator: SchemaValidator | null = null
 
 /** Reads the file and checks it against its published schema. An empty file is valid. */
-export function readTeamFile(input: string): ReadTeamResult {
-  const { text, question } = cleanPaste(input, noKnownSettings)
-  // A `question` is damage from copying and pasting that cannot be repaired without asking the user.
-  if (question) return { ok: false, problems: [{ ...question, column: 1 }] }
+export function readTeamFile(fileText: string): ReadTeamResult {
+  const { text, question: unrepairedPasteDamage } = cleanPaste(fileText, noKnownSettings)
+  if (unrepairedPasteDamage) return { ok: false, problems: [{ ...unrepairedPasteDamage, column: 1 }] }
+
   const parsed = parseYaml(text)
-  if (!parsed.ok)
-    return {
-      ok: false,
-      problems: [{ message: getYamlErrorReason(parsed), line: parsed.line, column: parsed.column }],
-    }
-  const value = parsed.value ?? {}
-  // The validator takes maps only, and reports any other value by its type.
-  const map = value as JsonObject
+  if (!parsed.ok) {
+    const { line, column } = parsed
+    return { ok: false, problems: [{ message: getYamlErrorReason(parsed), line, column }] }
+  }
+  // If the content is not a map after all, the schema check reports its type.
+  const content = (parsed.value ?? {}) as JsonObject
+  const schemaProblems = findSchemaProblems(content)
+  if (schemaProblems.length > 0) return { ok: false, problems: locateProblems(schemaProblems, text) }
+
+  const team = content as Team
+  const problems = findProblemsBeyondSchema(team)
+  return problems.length > 0 ? { ok: false, problems: locateProblems(problems, text) } : { ok: true, team }
+}
+
+/** Gives each problem its line and column in the text, and sorts them by line. */
+function locateProblems(problems: readonly ProblemAtPath[], text: string): readonly TeamProblem[] {
+  const locatePath = createYamlLocator(text)
+  const locatedProblems = problems.map(({ message, path = [] }) => {
+    const location = locatePath(path)
+    return { message, line: location?.startLine ?? 1, column: location?.startColumn ?? 1 }
+  })
+  return locatedProblems.toSorted((a, b) => a.line - b.line)
+}
+
+function findSchemaProblems(content: JsonObject): readonly ProblemAtPath[] {
   const stopsAtFirstError = false
   validator ??= new SchemaValidator(schema, stopsAtFirstError)
-  const rejections = explainErrors(schema, map, validator.validate(map))
-  const team = map as Team
-  const problems = rejections.length > 0 ? rejections.map(clarifyDateMessage) : findSemanticFaults(team)
-  if (problems.length === 0) return { ok: true, team }
-  const locate = createYamlLocator(text)
-  return {
-    ok: false,
-    problems: problems
-      .map(({ message, path = [] }) => {
-        const { startLine: line = 1, startColumn: column = 1 } = locate(path) ?? {}
-        return { message, line, column }
-      })
-      .toSorted((a, b) => a.line - b.line),
+  return explainErrors(schema, content, validator.validate(content)).map(clarifyDateMessage)
+}
+
+/** Replaces the schema's message about a date, which would only show a regular expression. */
+function clarifyDateMessage({ message, path = [] }: ProblemAtPath): ProblemAtPath {
+  if (path.at(-1) !== 'until') return { message, path }
+  return { message: t`${formatPath(path)} must be a date, such as 2027-03-31.`, path }
+}
+
+function findProblemsBeyondSchema(team: Team): readonly ProblemAtPath[] {
+  return [
+    ...checkRuleReferences(team),
+    ...checkSettingSyntax(team),
+    ...checkRuleDefinitions(team.rules ?? []),
+  ]
+}
+
+function listBuiltInRuleIds(): readonly string[] {
+  return [...rules.map(({ id }) => id), ...Object.values(fileRuleIds), unusedAcceptRuleId]
+}
+
+/** Checks that every rule that the file names is built in, or is defined in the file. */
+function* checkRuleReferences(team: Team): Generator<ProblemAtPath> {
+  const { rules: teamRules = [], severities = {}, accept = [], neverAccept = [] } = team
+  const knownIds = [...listBuiltInRuleIds(), ...teamRules.map(({ id }) => id)]
+  const references = [
+    ...Object.keys(severities).map((id) => ({ id, path: ['severities', id] })),
+    ...accept.map(({ rule }, index) => ({ id: rule, path: ['accept', String(index), 'rule'] })),
+    ...neverAccept.map((id, index) => ({ id, path: ['neverAccept', String(index)] })),
+  ]
+  for (const { id, path } of references) {
+    if (!knownIds.includes(resolveRuleId(id))) yield { message: describeUnknownRule(id, knownIds), path }
   }
 }
 
-type Fault = Pick<HelmRejection, 'message' | 'path'>
-
-/** Replaces the schema's message about a date, which would only show a regular expression. */
-const clarifyDateMessage = ({ message, path = [] }: Fault): Fault => ({
-  message: path.at(-1) === 'until' ? t`${formatPath(path)} must be a date, such as 2027-03-31.` : message,
-  path,
-})
-
-const listBuiltInRuleIds = (): readonly string[] => [
-  ...rules.map(({ id }) => id),
-  ...Object.values(fileRuleIds),
-  unusedAcceptRuleId,
-]
-
-/** Finds the faults that the schema cannot express. */
-function findSemanticFaults(team: Team): readonly Fault[] {
-  const { rules: teamRules = [], severities = {}, accept = [], neverAccept = [] } = team
-  const ids = [...listBuiltInRuleIds(), ...teamRules.map(({ id }) => id)]
-  const ruleReferences: readonly (readonly [id: string, path: Path])[] = [
-    ...Object.keys(severities).map((id) => [id, ['severities', id]] as const),
-    ...accept.map(({ rule }, index) => [rule, ['accept', String(index), 'rule']] as const),
-    ...neverAccept.map((id, index) => [id, ['neverAccept', String(index)]] as const),
-  ]
-  const settingReferences: readonly (readonly [text: string | undefined, path: Path])[] = [
-    ...accept.map(({ path }, index) => [path, ['accept', String(index), 'path']] as const),
-    ...teamRules.flatMap(({ setting, field, fix }, index) => [
-      [setting, ['rules', String(index), 'setting']] as const,
-      [field, ['rules', String(index), 'field']] as const,
-      ...Object.keys(fix?.set ?? {}).map(
-        (key) => [key, ['rules', String(index), 'fix', 'set', key]] as const,
-      ),
-    ]),
-  ]
-  return [
-    ...ruleReferences.flatMap(([id, path]) =>
-      ids.includes(resolveRuleId(id)) ? [] : [describeUnknownRule(id, ids, path)],
-    ),
-    ...settingReferences.flatMap(([text, path]) =>
-      text === undefined || parseValuesPath(text)
-        ? []
-        : [{ message: t`${JSON.stringify(text)} is not a valid setting.`, path }],
-    ),
-    ...teamRules.flatMap((rule, index) => {
-      const path = ['rules', String(index)]
-      const positionInIds = ids.length - teamRules.length + index
-      const isIdTaken = ids.indexOf(rule.id) < positionInIds
-      const hasBothOrNoSchemas = (rule.values === undefined) === (rule.objects === undefined)
-      return [
-        ...(isIdTaken ? [{ message: t`There is already a rule "${rule.id}".`, path: [...path, 'id'] }] : []),
-        ...(hasBothOrNoSchemas ? [{ message: t`A rule needs either "values" or "objects".`, path }] : []),
-        ...findInvalidPatterns(rule as unknown as JsonObject, path),
-      ]
-    }),
-  ]
-}
-
-function describeUnknownRule(id: string, ids: readonly string[], path: Path): Fault {
-  const suggestion = findSimilarName(id, ids)
+function describeUnknownRule(id: string, knownIds: readonly string[]): string {
   const message = t`There is no rule "${id}".`
-  return { message: suggestion === null ? message : `${message} ${t`Did you mean "${suggestion}"?`}`, path }
+  const similarId = findSimilarName(id, knownIds)
+  if (similarId === null) return message
+  const suggestion = t`Did you mean "${similarId}"?`
+  return `${message} ${suggestion}`
 }
 
-/** Finds patterns that Go cannot parse. They would match nothing, or everything. */
-function findInvalidPatterns(value: Json, path: Path): readonly Fault[] {
-  if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value as JsonObject).flatMap(([key, child]) => {
-    const childPath = [...path, key]
-    let patterns: readonly Json[] = []
-    if (key === 'pattern') patterns = [child]
-    else if (key === 'patternProperties' && isObject(child)) patterns = Object.keys(child)
-    const invalidPatterns = patterns.filter(
-      (pattern) => typeof pattern === 'string' && !isValidPattern(pattern),
-    )
-    return [
-      ...invalidPatterns.map((pattern) => ({
-        message: t`${formatPath(childPath)}: ${JSON.stringify(pattern)} is not a valid pattern.`,
-        path: childPath,
-      })),
-      ...findInvalidPatterns(child, childPath),
-    ]
-  })
+/** Checks that every text that names a setting or a field, such as `sync.toHost.pods`, can be parsed. */
+function* checkSettingSyntax({ accept = [], rules: teamRules = [] }: Team): Generator<ProblemAtPath> {
+  for (const [index, acceptance] of accept.entries()) {
+    yield* checkSettingText(acceptance.path, ['accept', String(index), 'path'])
+  }
+  for (const [index, { setting, field, fix }] of teamRules.entries()) {
+    const rulePath = ['rules', String(index)]
+    yield* checkSettingText(setting, [...rulePath, 'setting'])
+    yield* checkSettingText(field, [...rulePath, 'field'])
+    for (const settingToFix of Object.keys(fix?.set ?? {})) {
+      yield* checkSettingText(settingToFix, [...rulePath, 'fix', 'set', settingToFix])
+    }
+  }
 }
 
-function isValidPattern(text: string): boolean {
+function* checkSettingText(settingText: string | undefined, pathInFile: Path): Generator<ProblemAtPath> {
+  if (settingText === undefined || parseValuesPath(settingText)) return
+  yield { message: t`${JSON.stringify(settingText)} is not a valid setting.`, path: pathInFile }
+}
+
+/** Checks that each of the team's own rules has a new ID, and exactly one JSON Schema with valid patterns. */
+function* checkRuleDefinitions(teamRules: readonly TeamRule[]): Generator<ProblemAtPath> {
+  const takenIds = new Set(listBuiltInRuleIds())
+  for (const [index, rule] of teamRules.entries()) {
+    const path = ['rules', String(index)]
+    if (takenIds.has(rule.id))
+      yield { message: t`There is already a rule "${rule.id}".`, path: [...path, 'id'] }
+    takenIds.add(rule.id)
+    const schemas = [rule.values, rule.objects].filter((ruleSchema) => ruleSchema !== undefined)
+    if (schemas.length !== 1) yield { message: t`A rule needs either "values" or "objects".`, path }
+    yield* checkPatterns(rule as unknown as JsonObject, path)
+  }
+}
+
+/**
+ * Searches a value at any depth for regular expressions that Go cannot parse. They would match nothing, or
+ * everything.
+ */
+function* checkPatterns(value: Json, parentPath: Path): Generator<ProblemAtPath> {
+  if (typeof value !== 'object' || value === null) return
+  for (const [key, child] of Object.entries(value as JsonObject)) {
+    const path = [...parentPath, key]
+    for (const pattern of listPatternsOfKeyword(key, child)) {
+      if (isValidGoPattern(pattern)) continue
+      yield { message: t`${formatPath(path)}: ${JSON.stringify(pattern)} is not a valid pattern.`, path }
+    }
+    yield* checkPatterns(child, path)
+  }
+}
+
+/** Two keywords of JSON Schema hold regular expressions. */
+function listPatternsOfKeyword(keyword: string, value: Json): readonly string[] {
+  if (keyword === 'pattern' && typeof value === 'string') return [value]
+  if (keyword === 'patternProperties' && isObject(value)) return Object.keys(value)
+  return []
+}
+
+/** `Regex` reports how many steps it takes to a callback. Matching an empty text needs no limit. */
+function ignoreStepCount(): void {}
+
+function isValidGoPattern(pattern: string): boolean {
   try {
     // Only an exception matters here, not whether the pattern matches.
-    new Regex(text, () => {}).matches('')
+    new Regex(pattern, ignoreStepCount).matches('')
     return true
   } catch (error) {
     if (error instanceof HelmError) return false

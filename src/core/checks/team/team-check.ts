@@ -12,7 +12,7 @@ import {
   unusedAcceptRuleId,
   getUnusedAcceptTexts,
 } from './comments.ts'
-import { maxTeamRuleWork, convertTeamRule, type TeamRuleBudget } from './own-rules.ts'
+import { maxTeamRuleSteps, convertTeamRule, type TeamRuleBudget } from './own-rules.ts'
 import type { Team } from './team.ts'
 
 // Applies a team's file (`vcluster-wizard.yaml`) to the findings of the rules: it changes their severities,
@@ -34,24 +34,24 @@ export interface TeamFindings {
   readonly accepted: readonly AcceptedFinding[]
 }
 
-/** What a team adds to the rules of a configuration. */
+/** What a team's file adds to the built-in checks. */
 export interface TeamCheck {
   readonly rules: readonly Rule[]
   /**
-   * Applies severities and acceptances. `text` is the values file with its comments; `today` is a date such
-   * as `2026-12-17`, or empty.
+   * Applies severities and acceptances. `valuesText` is the values file with its comments. `today` is a date
+   * such as `2026-12-17`; if it is empty, no acceptance expires.
    */
-  applyToFindings(findings: readonly Finding[], text: string, today: string): TeamFindings
+  applyToFindings(findings: readonly Finding[], valuesText: string, today: string): TeamFindings
 }
 
-/** A file with the values, if they are not a plain values file. */
+/** A file that contains values: a values file, or for example an Argo CD Application. */
 export interface FileWithValues {
   readonly text: string
-  /** Missing for a single file. */
+  /** The file name, which is needed only if the values come from several files. */
   readonly name?: string
 }
 
-/** Finds settings in the files. */
+/** Returns where a setting is written, or null if no file sets it. */
 type LocateSetting = (path: Path) => { readonly startLine: number; readonly file?: string } | null
 
 /** The files from which a command has read its values. */
@@ -60,120 +60,170 @@ export interface ValuesOrigin {
   readonly find: LocateSetting
 }
 
-/** An accept comment, with the name of its file if there are several. */
-type PlacedComment = AcceptComment & Pick<FileWithValues, 'name'>
+interface CommentInFile extends AcceptComment {
+  readonly fileName: string | undefined
+}
 
-/** Creates the check for a team's file. Without a team, it still applies the comments in values files. */
+/** The parts of a team's file that change findings, with defaults for those that it omits. */
+type TeamSettings = Required<Pick<Team, 'title' | 'severities' | 'accept' | 'neverAccept'>>
+
+/**
+ * Prepares a team's file for use. Without a team, the result still applies the comments in values files. If
+ * `origin` is given, the comments are read from its files instead of from `valuesText`.
+ */
 export function buildTeamCheck(team: Team | null, origin?: ValuesOrigin): TeamCheck {
   const { title = t`Your team`, rules = [], severities = {}, accept = [], neverAccept = [] } = team ?? {}
-  const severityOverrides = Object.entries(severities)
-  // A "binding" finding cannot be accepted, because the team lists its rule under `neverAccept`.
-  const isBinding = (finding: Finding): boolean =>
-    neverAccept.some((id) => doesRuleIdMatchFinding(id, finding))
-
-  const applyTeamSeverity = (finding: Finding): readonly Finding[] => {
-    const [, severity] = severityOverrides.find(([id]) => doesRuleIdMatchFinding(id, finding)) ?? []
-    if (severity === 'ignore') return []
-    const markedFinding = { ...finding, ...(isBinding(finding) && { isEnforcedByTeam: true }) }
-    if (!severity) return [markedFinding]
-    // A severity set by the team applies even if facts about the host cluster are unknown.
-    const { missingFact: _, ...unconditionalFinding } = markedFinding
-    const isRaised = severity === 'error' && finding.severity !== 'error'
-    return [{ ...unconditionalFinding, severity, ...(isRaised && { teamName: title }) }]
-  }
-
-  const findTeamAcceptance = (finding: Finding, today: string): AcceptedFinding | null => {
-    const entry = accept.find(
-      ({ rule, path, until }) =>
-        doesRuleIdMatchFinding(rule, finding) &&
-        !hasExpired(until ?? null, today) &&
-        (path === undefined ||
-          finding.paths.some((findingPath) => isPathPrefix(parseValuesPath(path) ?? [], findingPath))),
-    )
-    return entry ? { finding, reason: entry.reason, until: entry.until ?? null, line: null } : null
-  }
-
-  const ruleBudget: TeamRuleBudget = { left: maxTeamRuleWork }
+  const settings: TeamSettings = { title, severities, accept, neverAccept }
+  // All rules of the team share this object, and subtract their validation steps from it while they run.
+  const ruleBudget: TeamRuleBudget = { remainingSteps: maxTeamRuleSteps }
   return {
     rules: rules.map((rule) => convertTeamRule(rule, title, ruleBudget)),
-    applyToFindings(rawFindings, text, today) {
-      // The rules have run by now, so renew their budget of work for the next run.
-      ruleBudget.left = maxTeamRuleWork
-      const { files, find }: ValuesOrigin = origin ?? { files: [{ text }], find: createYamlLocator(text) }
-      const comments = files.flatMap((file): readonly PlacedComment[] =>
-        findAcceptComments(file.text).map((comment) => ({
-          ...comment,
-          ...(file.name !== undefined && { name: file.name }),
-        })),
-      )
-      const usedComments = new Set<PlacedComment>()
-      const accepted: AcceptedFinding[] = []
-      const findings: Finding[] = []
-      for (const finding of rawFindings.flatMap(applyTeamSeverity)) {
-        if (finding.isEnforcedByTeam) {
-          findings.push(finding)
-          continue
-        }
-        const comment = comments.find((candidate) => appliesToFinding(candidate, finding, find))
-        if (comment && comment.reason !== '' && !hasExpired(comment.until, today)) {
-          usedComments.add(comment)
-          accepted.push({ finding, reason: comment.reason, until: comment.until, line: comment.line })
-          continue
-        }
-        const acceptance = findTeamAcceptance(finding, today)
-        if (acceptance) accepted.push(acceptance)
-        else findings.push(finding)
+    applyToFindings(findings, valuesText, today) {
+      // The rules have produced their findings by now, so the budget is refilled for their next run.
+      ruleBudget.remainingSteps = maxTeamRuleSteps
+      const valuesOrigin: ValuesOrigin = origin ?? {
+        files: [{ text: valuesText }],
+        find: createYamlLocator(valuesText),
       }
-      const unusedCommentFindings = comments
-        .filter((comment) => !usedComments.has(comment))
-        .map((comment) =>
-          buildUnusedCommentFinding(comment, { today, isBinding: neverAccept.includes(comment.rule) }),
-        )
-        .flatMap(applyTeamSeverity)
-      return { findings: [...findings, ...unusedCommentFindings].toSorted(compareSeverity), accepted }
+      return separateAcceptedFindings(applySeverities(findings, settings), valuesOrigin, settings, today)
     },
   }
 }
 
-const hasExpired = (until: string | null, today: string): boolean => until !== null && until < today
+/** Gives the findings the severities that the team has set, and drops those that it ignores. */
+function applySeverities(findings: readonly Finding[], settings: TeamSettings): readonly Finding[] {
+  const severityEntries = Object.entries(settings.severities)
+  const keptFindings: Finding[] = []
+  for (const finding of findings) {
+    const [, teamSeverity] = severityEntries.find(([ruleId]) => doesRuleIdMatchFinding(ruleId, finding)) ?? []
+    if (teamSeverity === 'ignore') continue
+    const markedFinding = markIfEnforced(finding, settings)
+    keptFindings.push(
+      teamSeverity ? overrideSeverity(markedFinding, teamSeverity, settings.title) : markedFinding,
+    )
+  }
+  return keptFindings
+}
+
+/** Marks a finding that nobody may accept. */
+function markIfEnforced(finding: Finding, { neverAccept }: TeamSettings): Finding {
+  const isEnforcedByTeam = neverAccept.some((ruleId) => doesRuleIdMatchFinding(ruleId, finding))
+  return isEnforcedByTeam ? { ...finding, isEnforcedByTeam } : finding
+}
+
+/** Sets the team's severity. A finding that the team has raised to an error also names the team. */
+function overrideSeverity(finding: Finding, severity: Finding['severity'], teamName: string): Finding {
+  // `missingFact` says that a finding depends on something unknown about the host cluster. It is removed,
+  // because the team's severity applies either way.
+  const { missingFact: _, ...unconditionalFinding } = finding
+  const isRaisedToError = severity === 'error' && finding.severity !== 'error'
+  return isRaisedToError
+    ? { ...unconditionalFinding, severity, teamName }
+    : { ...unconditionalFinding, severity }
+}
 
 /**
- * Checks whether a finding is at the setting of a comment. A finding without a line belongs to a comment
- * above the first setting.
+ * Sets aside the findings that a comment or the team's file accepts, and adds a finding for each comment that
+ * accepts nothing.
  */
-function appliesToFinding(comment: PlacedComment, finding: Finding, find: LocateSetting): boolean {
-  if (!doesRuleIdMatchFinding(comment.rule, finding)) return false
-  const places = finding.paths.map(find).filter((place) => place !== null)
-  if (places.length === 0) return comment.isFirst
-  return places.some(
-    ({ startLine, file }) =>
-      startLine === comment.settingLine && (file === undefined || file === comment.name),
+function separateAcceptedFindings(
+  findings: readonly Finding[],
+  origin: ValuesOrigin,
+  settings: TeamSettings,
+  today: string,
+): TeamFindings {
+  const comments = origin.files.flatMap(findCommentsInFile)
+  const unusedComments = new Set(comments)
+  const accepted: AcceptedFinding[] = []
+  const remainingFindings: Finding[] = []
+  for (const finding of findings) {
+    if (finding.isEnforcedByTeam) {
+      remainingFindings.push(finding)
+      continue
+    }
+    const comment = comments.find((candidate) => isCommentAtFinding(candidate, finding, origin.find))
+    if (comment && isCommentInForce(comment, today)) {
+      unusedComments.delete(comment)
+      accepted.push({ finding, reason: comment.reason, until: comment.until, line: comment.lineNumber })
+      continue
+    }
+    const teamAcceptance = findTeamAcceptance(finding, settings, today)
+    if (teamAcceptance) accepted.push(teamAcceptance)
+    else remainingFindings.push(finding)
+  }
+  const commentFindings = [...unusedComments].map((comment) =>
+    buildUnusedCommentFinding(comment, settings, today),
   )
+  const reportedFindings = [...remainingFindings, ...applySeverities(commentFindings, settings)]
+  return { findings: reportedFindings.toSorted(compareSeverity), accepted }
 }
 
-interface CommentContext {
-  readonly today: string
-  readonly isBinding: boolean
+function findCommentsInFile({ text, name: fileName }: FileWithValues): readonly CommentInFile[] {
+  return findAcceptComments(text).map((comment) => ({ ...comment, fileName }))
 }
 
-function explainUnusedComment({ rule, reason, until }: PlacedComment, context: CommentContext): string {
-  if (hasExpired(until, context.today))
-    return t`The acceptance of "${rule}" ended on ${until ?? ''}. Fix the finding, or choose a new date.`
-  if (reason === '') return t`The comment that accepts "${rule}" needs a reason: "accept ${rule}: REASON".`
-  if (context.isBinding) return t`Your team does not allow accepting "${rule}".`
-  return t`"${rule}" finds nothing at the line of this comment. Remove the comment.`
+/**
+ * Checks whether a comment names the rule of a finding, and stands at one of its settings. A finding whose
+ * settings are in no file belongs to a comment at the first setting.
+ */
+function isCommentAtFinding(comment: CommentInFile, finding: Finding, locateSetting: LocateSetting): boolean {
+  if (!doesRuleIdMatchFinding(comment.rule, finding)) return false
+  const locations = finding.paths.map(locateSetting).filter((location) => location !== null)
+  if (locations.length === 0) return comment.belongsToFirstSetting
+  return locations.some(({ startLine, file }) => {
+    const isSameFile = file === undefined || file === comment.fileName
+    return isSameFile && startLine === comment.settingLineNumber
+  })
 }
 
-/** Builds the warning about a comment that accepts nothing. */
-function buildUnusedCommentFinding(comment: PlacedComment, context: CommentContext): Finding {
-  const { line, name } = comment
+function isCommentInForce({ reason, until }: AcceptComment, today: string): boolean {
+  return reason !== '' && !hasExpired(until, today)
+}
+
+function hasExpired(lastDay: string | null, today: string): boolean {
+  return lastDay !== null && lastDay < today
+}
+
+/** Looks for an entry under `accept` in the team's file that covers the finding. */
+function findTeamAcceptance(
+  finding: Finding,
+  { accept }: TeamSettings,
+  today: string,
+): AcceptedFinding | null {
+  for (const { rule, path, reason, until = null } of accept) {
+    if (!doesRuleIdMatchFinding(rule, finding) || hasExpired(until, today)) continue
+    if (path === undefined || isFindingInSection(finding, path)) return { finding, reason, until, line: null }
+  }
+  return null
+}
+
+function isFindingInSection(finding: Finding, sectionPathText: string): boolean {
+  const sectionPath = parseValuesPath(sectionPathText) ?? []
+  return finding.paths.some((findingPath) => isPathPrefix(sectionPath, findingPath))
+}
+
+function buildUnusedCommentFinding(comment: CommentInFile, settings: TeamSettings, today: string): Finding {
+  const position = { line: comment.lineNumber, column: 1 }
   return {
     rule: unusedAcceptRuleId,
     severity: 'warning',
     ...getUnusedAcceptTexts(),
     docs: [],
     paths: [],
-    filePosition: { line, column: 1, ...(name !== undefined && { file: name }) },
-    message: explainUnusedComment(comment, context),
+    filePosition: comment.fileName === undefined ? position : { ...position, file: comment.fileName },
+    message: explainUnusedComment(comment, settings, today),
   }
+}
+
+function explainUnusedComment(
+  { rule, reason, until }: AcceptComment,
+  { neverAccept }: TeamSettings,
+  today: string,
+): string {
+  if (hasExpired(until, today)) {
+    return t`The acceptance of "${rule}" ended on ${until ?? ''}. Fix the finding, or choose a new date.`
+  }
+  if (reason === '') return t`The comment that accepts "${rule}" needs a reason: "accept ${rule}: REASON".`
+  if (neverAccept.includes(rule)) return t`Your team does not allow accepting "${rule}".`
+  return t`"${rule}" finds nothing at the line of this comment. Remove the comment.`
 }

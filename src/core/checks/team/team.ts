@@ -5,6 +5,9 @@ import type { InstallerId } from '../../tool-names.ts'
 
 // The types of `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities, accepted
 // findings and defaults.
+// The field names are the keys in that file.
+
+type JsonSchema = JsonObject | boolean
 
 /** A team's own rule: a JSON Schema for values, or for the objects that the chart renders. */
 export interface TeamRule {
@@ -12,25 +15,31 @@ export interface TeamRule {
   readonly title: string
   readonly reason: string
   readonly severity?: Severity
-  /** A page that explains the rule. */
+  /** The URL of a page that explains the rule. */
   readonly link?: string
   /** Limits the rule to virtual clusters with this purpose. */
   readonly purpose?: ClusterPurpose
-  /** The path of the setting that `values` checks, or at which a finding of `objects` is shown. */
-  readonly setting?: string
   /** The schema for the values. A rule has either this or `objects`. */
-  readonly values?: JsonObject | boolean
-  /** The schema for rendered objects. `kind` limits it to one kind, and `field` to one path in them. */
-  readonly objects?: JsonObject | boolean
+  readonly values?: JsonSchema
+  /** The schema for each rendered object. */
+  readonly objects?: JsonSchema
+  /**
+   * A path in the values. A schema for the values applies to this setting only; the findings of a schema for
+   * objects are shown at it.
+   */
+  readonly setting?: string
+  /** Limits the schema for objects to one kind, such as `Service`. */
   readonly kind?: string
+  /** Applies the schema for objects to one path in them, such as `spec.type`. */
   readonly field?: string
   /** `set` maps paths of settings to their new values; null removes a setting. */
   readonly fix?: { readonly title: string; readonly set: JsonObject }
 }
 
 /** Findings that a team has accepted for all of its files. */
-interface TeamAccept {
+interface TeamAcceptance {
   readonly rule: string
+  /** Limits the acceptance to findings at or below this setting. */
   readonly path?: string
   readonly reason: string
   /** The last day: `2027-03-31`. */
@@ -43,12 +52,15 @@ export interface TeamCluster extends Partial<
 > {
   readonly purpose?: ClusterPurpose
   readonly installer?: InstallerId
-  /** A file beside this one, with the output of the commands that `vcluster-wizard cluster` prints. */
+  /**
+   * The name of a file with host facts, beside the team's file. It holds the output of the commands that
+   * `vcluster-wizard cluster` prints.
+   */
   readonly facts?: string
 }
 
 /** A ready-made configuration of a team. */
-interface TeamStart {
+interface TeamStartingPoint {
   readonly title: string
   readonly summary?: string
   readonly values: JsonObject
@@ -56,17 +68,22 @@ interface TeamStart {
 
 /** The content of `vcluster-wizard.yaml`, as `team.schema.json` describes it. */
 export interface Team {
+  /** The name of the team. */
   readonly title?: string
+  /** The URL of the team's own documentation. */
   readonly docs?: string
   readonly cluster?: TeamCluster
   readonly severities?: Readonly<Record<string, Severity | 'ignore'>>
-  readonly accept?: readonly TeamAccept[]
+  readonly accept?: readonly TeamAcceptance[]
   /** The rules whose findings nobody may accept. */
   readonly neverAccept?: readonly string[]
   /** Defaults for the options of the commands `lint`, `plan` and `whatif`. */
   readonly lint?: { readonly failOn?: Severity | 'never' }
   readonly plan?: { readonly chart?: string }
-  readonly whatif?: { readonly tainted?: number }
-  readonly startingPoints?: readonly TeamStart[]
+  readonly whatif?: {
+    /** The number of other nodes, whose taints keep the control plane off them. */
+    readonly tainted?: number
+  }
+  readonly startingPoints?: readonly TeamStartingPoint[]
   readonly rules?: readonly TeamRule[]
 }

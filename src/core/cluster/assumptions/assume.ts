@@ -13,155 +13,181 @@ import { parseDnsLabel } from '../../text/formats/names.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 
-// Fills in the facts that the user has not stated: the purpose of the virtual cluster, its release name, its
-// installer, and whether it runs without a host cluster. Each is guessed from the values until the user
-// confirms it.
+// Fills in what the user has not confirmed: the purpose of the virtual cluster, its release name, its
+// installer, and whether it runs without a host cluster. Until the user confirms one of these, it is assumed
+// from the values.
 
-/** Whether the user has confirmed a fact. Otherwise, it follows from the values, or has its usual value. */
-export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: AssumedFactId): boolean =>
-  cluster.confirmed?.includes(fact) === true
+type InstallationConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>
+type NameAndNamespace = Pick<Release, 'name' | 'namespace'>
+
+const maxNamespaceLength = 63
+const trailingHyphensPattern = /-+$/
+
+/** The installers that we assume if the user names none: Helm and the vCluster CLI. */
+const assumedInstallers: readonly InstallerId[] = ['helm', 'vcluster']
+
+export function isConfirmed({ cluster }: Pick<Config, 'cluster'>, assumption: AssumedFactId): boolean {
+  return cluster.confirmed?.includes(assumption) === true
+}
 
 /**
- * The purpose of a virtual cluster: the stated one, or else production if the control plane or etcd has
- * several replicas. Links and drafts from earlier releases store `development` as a silent default, so it
- * counts as stated only if it is confirmed.
+ * Returns the purpose that the user has chosen, or else production if the control plane or etcd has several
+ * replicas.
  */
 export function resolvePurpose({
   cluster,
   overrides,
 }: Pick<Config, 'cluster' | 'overrides'>): ClusterPurpose {
-  if (cluster.intent !== 'development' || isConfirmed({ cluster }, 'purpose')) return cluster.intent
+  const storedPurpose = cluster.intent
+  // Links and drafts from older versions of this program store `development` even if the user chose nothing.
+  const isChosenByUser = storedPurpose !== 'development' || isConfirmed({ cluster }, 'purpose')
+  if (isChosenByUser) return storedPurpose
   // The chart defaults have 1 replica, so the overrides are enough.
-  const replicas = read.number(overrides, paths.controlPlaneReplicas) ?? 1
-  const hasEtcd = read.isTrue(overrides, paths.deployedEtcdEnabled)
-  const members = hasEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
-  return Math.max(replicas, members) > 1 ? 'production' : 'development'
+  const controlPlaneReplicaCount = read.number(overrides, paths.controlPlaneReplicas) ?? 1
+  const hasDeployedEtcd = read.isTrue(overrides, paths.deployedEtcdEnabled)
+  const etcdReplicaCount = hasDeployedEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
+  return Math.max(controlPlaneReplicaCount, etcdReplicaCount) > 1 ? 'production' : 'development'
 }
 
-const maxNamespaceLength = 63
-
-/** Returns the usual namespace of a release, `vcluster-NAME`, cut to the maximum length. */
-const buildDefaultNamespace = (name: string): string =>
-  `vcluster-${name}`.slice(0, maxNamespaceLength).replace(/-+$/, '')
-
-/** Renames a release, and its namespace unless the user chose it. */
-export const renameRelease = (
-  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
-  newName: string,
-): Partial<Release> =>
-  namespace === buildDefaultNamespace(name)
+/**
+ * Returns the fields that change when a release gets a new name. The namespace follows the name, unless the
+ * user chose it.
+ */
+export function renameRelease({ name, namespace }: NameAndNamespace, newName: string): Partial<Release> {
+  const hasDefaultNamespace = namespace === buildDefaultNamespace(name)
+  return hasDefaultNamespace
     ? { name: newName, namespace: buildDefaultNamespace(newName) }
     : { name: newName }
+}
+
+/** Returns the usual namespace of a release, `vcluster-NAME`, cut to the maximum length. */
+function buildDefaultNamespace(releaseName: string): string {
+  return `vcluster-${releaseName}`.slice(0, maxNamespaceLength).replace(trailingHyphensPattern, '')
+}
 
 /**
- * Collects the `release` label values of all `matchLabels` selectors in `value` that select the control plane
- * or etcd.
+ * The release name is assumed if it is not confirmed, and is the default or comes from the label selectors in
+ * the values.
+ */
+export function isNameAssumed(config: InstallationConfig): boolean {
+  if (isConfirmed(config, 'name')) return false
+  const { name } = config.release
+  return name === defaultConfig.release.name || name === findNameInSelectors(config.overrides)
+}
+
+/**
+ * Returns the release name and namespace, but leaves out what is only assumed. A command with an assumed one
+ * could hit another virtual cluster.
+ */
+export function pickStatedReleaseFields(config: InstallationConfig): Partial<NameAndNamespace> {
+  const { name, namespace } = config.release
+  const fields: { name?: string; namespace?: string } = {}
+  if (!isNameAssumed(config)) fields.name = name
+  const isNamespaceAssumed = !isConfirmed(config, 'name') && namespace === buildDefaultNamespace(name)
+  if (!isNamespaceAssumed) fields.namespace = namespace
+  return fields
+}
+
+/**
+ * Returns the release under the name that the label selectors in `overrides` use, or unchanged if they use
+ * none. Call it only for a release that the user has not named.
+ */
+export function renameToMatchSelectors<AnyRelease extends NameAndNamespace>(
+  overrides: JsonObject,
+  release: AnyRelease,
+): AnyRelease {
+  const name = findNameInSelectors(overrides)
+  if (name === null || name === release.name) return release
+  return { ...release, ...renameRelease(release, name) }
+}
+
+/**
+ * Returns the release name that the label selectors under `controlPlane` use, or null unless they agree on
+ * one valid name.
+ */
+function findNameInSelectors({ controlPlane = null }: JsonObject): string | null {
+  const [name, ...otherNames] = new Set(collectSelectedReleaseNames(controlPlane))
+  if (name === undefined || otherNames.length > 0) return null
+  return parseDnsLabel(name).ok ? name : null
+}
+
+/**
+ * Searches a value at any depth for `matchLabels` that select vCluster's pods, and returns their `release`
+ * labels.
  */
 function collectSelectedReleaseNames(value: Json): readonly string[] {
   if (Array.isArray(value)) return value.flatMap(collectSelectedReleaseNames)
   if (!isObject(value)) return []
   return Object.entries(value).flatMap(([key, child]) => {
     if (key !== 'matchLabels' || !isObject(child)) return collectSelectedReleaseNames(child)
-    const { app = 'vcluster', release } = child
-    return (app === 'vcluster' || app === 'vcluster-etcd') && typeof release === 'string' ? [release] : []
+    const { app, release } = child
+    // A selector without `app` selects all pods of its release, including those of vCluster.
+    const selectsVclusterPods = app === undefined || app === 'vcluster' || app === 'vcluster-etcd'
+    return selectsVclusterPods && typeof release === 'string' ? [release] : []
   })
 }
 
 /**
- * Returns the release name that the selectors under `controlPlane` use, or null unless they agree on
- * one valid name.
+ * Describes an installer whose own object, such as a HelmRelease or an Application, has the usual name and
+ * namespace.
  */
-function findNameInSelectors({ controlPlane = null }: JsonObject): string | null {
-  const [name, ...others] = new Set(collectSelectedReleaseNames(controlPlane))
-  return name !== undefined && others.length === 0 && parseDnsLabel(name).ok ? name : null
+export function buildDefaultInstaller(tool: InstallerId, { name, namespace }: Release): InstallerDetails {
+  return { tool, name, namespace: installerTraitsById[tool].objectNamespace ?? namespace }
 }
 
 /**
- * Whether the release name is a guess: it is not confirmed, and is the default or the name that the selectors
- * in the values use.
- */
-export const isNameAssumed = (config: Pick<Config, 'cluster' | 'release' | 'overrides'>): boolean =>
-  !isConfirmed(config, 'name') &&
-  (config.release.name === defaultConfig.release.name ||
-    config.release.name === findNameInSelectors(config.overrides))
-
-/**
- * Returns the release name and namespace only if the user has stated them. A command with a guessed one could
- * hit another virtual cluster.
- */
-export function pickStatedReleaseFields(
-  config: Pick<Config, 'cluster' | 'release' | 'overrides'>,
-): Partial<Pick<Release, 'name' | 'namespace'>> {
-  const { name, namespace } = config.release
-  return {
-    ...(!isNameAssumed(config) && { name }),
-    ...((isConfirmed(config, 'name') || namespace !== buildDefaultNamespace(name)) && { namespace }),
-  }
-}
-
-/**
- * Renames a release to the name that the selectors in `overrides` use, if there is one. For releases that the
- * user has not named.
- */
-export function renameToMatchSelectors<Named extends Pick<Release, 'name' | 'namespace'>>(
-  overrides: JsonObject,
-  release: Named,
-): Named {
-  const name = findNameInSelectors(overrides)
-  return name === null || name === release.name ? release : { ...release, ...renameRelease(release, name) }
-}
-
-/**
- * An `Installer` with the usual name and namespace of the tool's own object, such as a HelmRelease or
- * Application.
- */
-export const buildDefaultInstaller = (tool: InstallerId, { name, namespace }: Release): InstallerDetails => ({
-  tool,
-  name,
-  namespace: installerTraitsById[tool].objectNamespace ?? namespace,
-})
-
-type InstallationConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>
-
-/** The tools that are assumed if the user names none. With these, the values decide the deployment mode. */
-const defaultTools: readonly InstallerId[] = ['helm', 'vcluster']
-
-/**
- * Standalone or Docker if the virtual cluster has no host cluster; null if it runs as pods. For a running
- * cluster, the running values decide, not the new ones. The exception is Docker: such a cluster is often
- * created without a file, so the new values can reveal it.
+ * Returns Standalone or Docker if the virtual cluster has no host cluster, and null if it runs as pods on
+ * one.
  */
 export function resolveDeploymentMode({
-  cluster: { previous, tool },
+  cluster,
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
-  const statedTool = previous?.installer?.tool ?? tool ?? 'helm'
-  if (statedTool === 'standalone' || statedTool === 'docker') return statedTool
+  const runningRelease = cluster.previous
+  const installerId = runningRelease?.installer?.tool ?? cluster.tool ?? defaultInstallerId
+  // These two installers are deployment modes themselves.
+  if (installerId === 'standalone' || installerId === 'docker') return installerId
   // vCluster Platform manages both pods and Standalone machines, so the values decide between these two.
-  if (statedTool === 'platform')
-    return detectDeploymentMode(previous?.values ?? overrides) === 'standalone' ? 'standalone' : null
-  if (!defaultTools.includes(statedTool)) return null
-  if (!previous) return detectDeploymentMode(overrides)
-  const hasNoHostSettings = listHostOnlySettings(previous.values).length === 0
-  return (
-    detectDeploymentMode(previous.values) ??
-    (hasNoHostSettings && detectDeploymentMode(overrides) === 'docker' ? 'docker' : null)
-  )
+  if (installerId === 'platform') {
+    const isStandalone = detectDeploymentMode(runningRelease?.values ?? overrides) === 'standalone'
+    return isStandalone ? 'standalone' : null
+  }
+  // Any other installer that the user has named needs a host cluster.
+  if (!assumedInstallers.includes(installerId)) return null
+  return runningRelease
+    ? detectRunningMode(runningRelease.values, overrides)
+    : detectDeploymentMode(overrides)
 }
 
 /**
- * The tool that installed the release or will install it. If neither the user nor the values name one, it is
- * Helm, or for a new virtual cluster on the user's own computer the vCluster CLI, which needs no other
- * program.
+ * For a running cluster, the running values decide. Only a cluster on Docker is often created without a file,
+ * so the new values can reveal it.
  */
+function detectRunningMode(runningValues: JsonObject, newValues: JsonObject): DeploymentMode | null {
+  const runningMode = detectDeploymentMode(runningValues)
+  if (runningMode !== null) return runningMode
+  const needsHostCluster = listHostOnlySettings(runningValues).length > 0
+  if (needsHostCluster) return null
+  return detectDeploymentMode(newValues) === 'docker' ? 'docker' : null
+}
+
+/** Returns the installer that installed the release or will install it. */
 export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
-  const isLocal = cluster.previous === null && cluster.platform === 'kind' && !release.isUpgrade
   const installer =
-    cluster.previous?.installer ??
-    buildDefaultInstaller(cluster.tool ?? (isLocal ? 'vcluster' : defaultInstallerId), release)
-  const deploymentMode = resolveDeploymentMode(config)
-  return deploymentMode && !installerTraitsById[installer.tool].managesMachines
-    ? buildDefaultInstaller(deploymentMode, release)
-    : installer
+    cluster.previous?.installer ?? buildDefaultInstaller(cluster.tool ?? assumeInstallerId(config), release)
+  const hostlessMode = resolveDeploymentMode(config)
+  if (hostlessMode === null || installerTraitsById[installer.tool].managesMachines) return installer
+  // Standalone and Docker each have an installer with the same ID.
+  return buildDefaultInstaller(hostlessMode, release)
+}
+
+/**
+ * A new virtual cluster on the user's own computer gets the vCluster CLI, which needs no other program. All
+ * others get Helm.
+ */
+function assumeInstallerId({ cluster, release }: InstallationConfig): InstallerId {
+  const isNewInstallation = cluster.previous === null && !release.isUpgrade
+  const isLocalHostCluster = cluster.platform === 'kind'
+  return isNewInstallation && isLocalHostCluster ? 'vcluster' : defaultInstallerId
 }

@@ -2,32 +2,36 @@ import type { Config, AssumedFactId, ConfigPatch } from '../../config.ts'
 import { type InstallerId, defaultInstallerId } from '../../tool-names.ts'
 import { resolveInstaller, isConfirmed, buildDefaultInstaller } from './assume.ts'
 
-// Some facts, such as the release name or the installing tool, are guessed until the user confirms them.
-// These functions record that.
+// Some parts of the config, such as the release name or the installer, are only assumed until the user
+// confirms them. This file builds the patches of the config that record such a confirmation.
 
 /**
- * Whether the installing tool is only assumed: the user has not confirmed it, and no imported release
- * specifies it.
+ * Whether the installer is only assumed: the user has not confirmed it, and no running release reveals it.
  */
-export const isInstallerAssumed = (config: Config): boolean =>
-  !isConfirmed(config, 'installer') &&
-  (!config.cluster.previous || resolveInstaller(config).tool === defaultInstallerId)
+export function isInstallerAssumed(config: Config): boolean {
+  if (isConfirmed(config, 'installer')) return false
+  const hasRunningRelease = config.cluster.previous !== null
+  // A running release gets the default installer if its source names none, so only another installer is
+  // certain.
+  return !hasRunningRelease || resolveInstaller(config).tool === defaultInstallerId
+}
 
-/** Extends `patch` so that it also marks `facts` as confirmed by the user. */
+/**
+ * Returns a patch that makes the changes of `patch`, and also marks the assumptions as confirmed by the user.
+ */
 export function confirmFacts(
   { cluster }: Config,
-  facts: readonly AssumedFactId[],
+  assumptions: readonly AssumedFactId[],
   patch: ConfigPatch = {},
 ): ConfigPatch {
-  const confirmed = [...new Set([...(cluster.confirmed ?? []), ...facts])]
+  const confirmed = [...new Set([...(cluster.confirmed ?? []), ...assumptions])]
   return { ...patch, cluster: { ...patch.cluster, confirmed } }
 }
 
-/** A patch that sets and confirms the tool that installs the release, or has installed it. */
-export function buildInstallerPatch(config: Config, tool: InstallerId): ConfigPatch {
-  const { previous } = config.cluster
-  const cluster = previous
-    ? { tool, previous: { ...previous, installer: buildDefaultInstaller(tool, config.release) } }
-    : { tool }
-  return confirmFacts(config, ['installer'], { cluster })
+/** Returns a patch that sets and confirms the installer, for the running release too if there is one. */
+export function buildInstallerPatch(config: Config, installerId: InstallerId): ConfigPatch {
+  const runningRelease = config.cluster.previous
+  if (!runningRelease) return confirmFacts(config, ['installer'], { cluster: { tool: installerId } })
+  const previous = { ...runningRelease, installer: buildDefaultInstaller(installerId, config.release) }
+  return confirmFacts(config, ['installer'], { cluster: { tool: installerId, previous } })
 }

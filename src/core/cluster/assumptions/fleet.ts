@@ -5,24 +5,27 @@ import { installerTraitsById } from '../../tool-names.ts'
 // namespace.
 
 /**
- * The fleet settings, if the values are for several new virtual clusters and the tool supports that;
- * otherwise null.
+ * Returns the fleet settings if the values are for several new virtual clusters, and their installer supports
+ * that. Otherwise returns null.
  */
 export function getActiveFleet({
   fleet,
-  previous: runningRelease,
-  tool = 'helm',
+  previous,
+  tool: installerId = 'helm',
 }: StatedClusterFacts): Fleet | null {
-  if (!fleet || fleet.kind === 'one') return null
-  const isNewInstallation = runningRelease === null
-  return isNewInstallation && installerTraitsById[tool].hasFleet ? fleet : null
+  const isSingleCluster = !fleet || fleet.kind === 'one'
+  if (isSingleCluster) return null
+  const isNewInstallation = previous === null
+  const supportsFleets = installerTraitsById[installerId].hasFleet
+  return isNewInstallation && supportsFleets ? fleet : null
 }
 
 export const maxFleetSize = 100
 
 /**
- * A valid name for a fleet member: short enough for the chart's suffixes, and not a YAML keyword, as the
- * chart does not quote it.
+ * Matches a valid name for one virtual cluster of a fleet, such as `team-a`. It has at most 40 characters, to
+ * leave room for the chart's suffixes. It is not a YAML keyword such as `yes`, because the chart does not
+ * quote it.
  */
 export const fleetNamePattern =
   /^(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z](?:[-a-z0-9]{0,38}[a-z0-9])?$/
@@ -34,6 +37,9 @@ export const fleetNamePattern =
 export const fleetRepositoryPattern =
   /^(?:(?:https:\/\/[-\w.]+(?::\d{1,5})?\/|git@[-\w.]+:)[-\w./~]{1,200})?$/
 
+/**
+ * Returns `vcluster-NAME`, the usual name of a virtual cluster's namespace and of objects that belong to it.
+ */
 export const toFleetNamespace = (name: string): string => `vcluster-${name}`
 
 /**
@@ -42,8 +48,13 @@ export const toFleetNamespace = (name: string): string => `vcluster-${name}`
  */
 export const namePlaceholder = 'each-vcluster'
 
-/** Replaces a name where it is not part of a longer word. */
-export const replaceName = (text: string, name: string, newName: string): string =>
-  text.includes(name) && fleetNamePattern.test(name)
-    ? text.replaceAll(new RegExp(`(?<![a-zA-Z0-9])${name}(?![a-zA-Z0-9])`, 'g'), () => newName)
-    : text
+/**
+ * Replaces the name of a virtual cluster wherever it is not part of a longer word. An invalid name is not
+ * replaced.
+ */
+export function replaceName(text: string, name: string, newName: string): string {
+  // A valid name has no characters with a special meaning in a regular expression.
+  if (!text.includes(name) || !fleetNamePattern.test(name)) return text
+  const wholeWordPattern = new RegExp(`(?<![a-zA-Z0-9])${name}(?![a-zA-Z0-9])`, 'g')
+  return text.replaceAll(wholeWordPattern, () => newName)
+}

@@ -4,44 +4,46 @@ import type { Config, ConfigPatch } from '../../config.ts'
 // stored as an ID in `confirmedChecks`, such as `nodes/add/2/3` (has 2, needs 3). The ID includes the counts,
 // so the user is asked again if they change.
 
-const acceptPrefix = 'nodes/start/'
-const addPrefix = 'nodes/add/'
+const startWithFewerPrefix = 'nodes/start/'
+const addNodesPrefix = 'nodes/add/'
 
-const isNodeDecision = (checkId: string): boolean =>
-  checkId.startsWith(acceptPrefix) || checkId.startsWith(addPrefix)
-const replaceNodeDecision = (
-  { confirmedChecks }: Pick<Config, 'confirmedChecks'>,
-  ...decision: readonly string[]
-): readonly string[] => [...confirmedChecks.filter((checkId) => !isNodeDecision(checkId)), ...decision]
+/** The part of the config that holds the IDs of the user's decisions, about nodes and other things. */
+type StoredDecisions = Pick<Config, 'confirmedChecks'>
 
-/** Returns the ID that records that the user starts with fewer nodes than all pods need. */
-export const buildAcceptedShortageId = (nodes: number, neededNodes: number): string =>
-  `${acceptPrefix}${nodes}/${neededNodes}`
+/**
+ * The ID of the rule that reports too few nodes as a finding. It concerns the same shortage as the decision.
+ */
+export const missingNodesRuleId = 'antiaffinity-needs-nodes'
+
+/** Returns the ID of the decision to start with fewer nodes than all pods need. */
+export function buildAcceptedShortageId(currentCount: number, neededCount: number): string {
+  return `${startWithFewerPrefix}${currentCount}/${neededCount}`
+}
 
 /** Accepts that some pods wait until more nodes join. Changes no setting. */
-export const acceptNodeShortage = (
-  config: Pick<Config, 'confirmedChecks'>,
-  nodes: number,
-  neededNodes: number,
-): ConfigPatch => ({
-  confirmedChecks: replaceNodeDecision(config, buildAcceptedShortageId(nodes, neededNodes)),
-})
+export function acceptNodeShortage(
+  config: StoredDecisions,
+  currentCount: number,
+  neededCount: number,
+): ConfigPatch {
+  const decisionId = buildAcceptedShortageId(currentCount, neededCount)
+  return { confirmedChecks: [...listOtherDecisions(config), decisionId] }
+}
 
 /** Records that the user will add the missing nodes before the installation, and counts them as present. */
-export const planToAddNodes = (
-  config: Pick<Config, 'confirmedChecks'>,
-  nodes: number,
-  neededNodes: number,
-): ConfigPatch => ({
-  confirmedChecks: replaceNodeDecision(config, `${addPrefix}${nodes}/${neededNodes}`),
-  cluster: { nodes: neededNodes },
-})
+export function planToAddNodes(
+  config: StoredDecisions,
+  currentCount: number,
+  neededCount: number,
+): ConfigPatch {
+  const decisionId = `${addNodesPrefix}${currentCount}/${neededCount}`
+  return { confirmedChecks: [...listOtherDecisions(config), decisionId], cluster: { nodes: neededCount } }
+}
 
-/** Sets the number of nodes, and drops any earlier decision. */
-export const setNodeCount = (config: Pick<Config, 'confirmedChecks'>, nodes: number | null): ConfigPatch => ({
-  confirmedChecks: replaceNodeDecision(config),
-  cluster: { nodes },
-})
+/** Sets the number of nodes, and drops any earlier decision about them. */
+export function setNodeCount(config: StoredDecisions, nodeCount: number | null): ConfigPatch {
+  return { confirmedChecks: listOtherDecisions(config), cluster: { nodes: nodeCount } }
+}
 
 /**
  * Returns the number of nodes before and after the user adds the planned ones, or null if none are planned.
@@ -50,12 +52,16 @@ export function readPlannedNodeGrowth({
   cluster,
   confirmedChecks,
 }: Pick<Config, 'cluster' | 'confirmedChecks'>): { readonly from: number; readonly to: number } | null {
-  const decision = confirmedChecks.find((checkId) => checkId.startsWith(addPrefix))
-  if (decision === undefined) return null
-  const [from = 0, to = 0] = decision.slice(addPrefix.length).split('/').map(Number)
+  const decisionId = confirmedChecks.find((id) => id.startsWith(addNodesPrefix))
+  if (decisionId === undefined) return null
+  const [currentCount = 0, neededCount = 0] = decisionId.slice(addNodesPrefix.length).split('/').map(Number)
   // The plan no longer applies once the number of nodes has changed again.
-  return to === cluster.nodes ? { from, to } : null
+  return neededCount === cluster.nodes ? { from: currentCount, to: neededCount } : null
 }
 
-/** The ID of the rule that also reports missing nodes. */
-export const missingNodesRuleId = 'antiaffinity-needs-nodes'
+/** Lists the IDs of the decisions that are not about nodes. */
+function listOtherDecisions({ confirmedChecks }: StoredDecisions): readonly string[] {
+  return confirmedChecks.filter(
+    (id) => !id.startsWith(startWithFewerPrefix) && !id.startsWith(addNodesPrefix),
+  )
+}

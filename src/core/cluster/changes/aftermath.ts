@@ -10,70 +10,102 @@ import {
   readReleaseValue,
 } from './rendered-release.ts'
 
-/**
- * A protection, such as a second replica or a network policy, that a running virtual cluster loses through an
- * otherwise successful change.
- */
+// A change can succeed and still leave a running virtual cluster with less protection, for example without a
+// second replica or a network policy. This file finds those losses.
+
 export interface Loss {
+  /** The setting that provided the protection. */
   readonly path: Path
   /** Names the loss in a few words, for the title of the change. */
   readonly title: string
   readonly explanation: string
 }
 
-const countObjects = ({ manifests }: RenderedRelease, kind: string): number =>
-  manifests.filter(({ object }) => object?.['kind'] === kind).length
+interface Protection {
+  readonly dottedPath: string
+  readonly isLost: (runningRelease: RenderedRelease, newRelease: RenderedRelease) => boolean
+  readonly title: () => string
+  readonly explanation: () => string
+}
 
-const countDnsReplicas = (state: RenderedRelease): number =>
-  findCorednsSyncedToHost(state.effective, getChartMinorNumber(state))?.replicas ?? 0
-
-const podSecurityPath = 'policies.podSecurityStandard'
-
-const reportLossIf = (isLost: boolean, path: string, title: string, explanation: string): readonly Loss[] =>
-  isLost ? [{ path: splitDottedPath(path), title, explanation }] : []
-
-/** Lists the protections that are lost when the release changes from `from` to `to`, the worst first. */
-export function listPermanentLosses(from: RenderedRelease, to: RenderedRelease): readonly Loss[] {
-  const oldReplicas = countWorkloadReplicas(findReleaseObjects(from).controlPlane)
-  const newReplicas = countWorkloadReplicas(findReleaseObjects(to).controlPlane)
-  const isKindRemoved = (kind: string): boolean =>
-    countObjects(from, kind) > 0 && countObjects(to, kind) === 0
-  return [
-    ...reportLossIf(
-      oldReplicas > 1 && newReplicas === 1,
-      'controlPlane.statefulSet.highAvailability.replicas',
-      t`From now on, a node failure makes the API unavailable`,
-      t`Only one replica remains. If its node fails, no other one takes over.`,
-    ),
-    ...reportLossIf(
-      isKindRemoved('NetworkPolicy'),
-      'policies.networkPolicy.enabled',
-      t`The network policies are deleted`,
-      t`The workloads can then reach other namespaces of the host cluster.`,
-    ),
-    ...reportLossIf(
-      Boolean(readReleaseValue(from, podSecurityPath)) && !readReleaseValue(to, podSecurityPath),
-      podSecurityPath,
-      t`New namespaces accept privileged pods`,
+/** The most important protection comes first. */
+const protections: readonly Protection[] = [
+  {
+    dottedPath: 'controlPlane.statefulSet.highAvailability.replicas',
+    isLost: (runningRelease, newRelease) =>
+      countControlPlaneReplicas(runningRelease) > 1 && countControlPlaneReplicas(newRelease) === 1,
+    title: () => t`From now on, a node failure makes the API unavailable`,
+    explanation: () => t`Only one replica remains. If its node fails, no other one takes over.`,
+  },
+  {
+    dottedPath: 'policies.networkPolicy.enabled',
+    isLost: (runningRelease, newRelease) => isKindRemoved('NetworkPolicy', runningRelease, newRelease),
+    title: () => t`The network policies are deleted`,
+    explanation: () => t`The workloads can then reach other namespaces of the host cluster.`,
+  },
+  {
+    dottedPath: 'policies.podSecurityStandard',
+    isLost: (runningRelease, newRelease) =>
+      hasPodSecurityStandard(runningRelease) && !hasPodSecurityStandard(newRelease),
+    title: () => t`New namespaces accept privileged pods`,
+    explanation: () =>
       t`Existing namespaces keep their Pod Security labels, which still reject pods until a tenant removes them.`,
-    ),
-    ...reportLossIf(
-      isKindRemoved('ResourceQuota'),
-      'policies.resourceQuota.enabled',
-      t`The resource quota is deleted`,
-      t`The workloads can then use all resources of the host cluster.`,
-    ),
-    ...reportLossIf(
-      countDnsReplicas(from) > 1 && countDnsReplicas(to) === 1,
-      'controlPlane.coredns.deployment.replicas',
-      t`From now on, a node failure makes DNS unavailable`,
+  },
+  {
+    dottedPath: 'policies.resourceQuota.enabled',
+    isLost: (runningRelease, newRelease) => isKindRemoved('ResourceQuota', runningRelease, newRelease),
+    title: () => t`The resource quota is deleted`,
+    explanation: () => t`The workloads can then use all resources of the host cluster.`,
+  },
+  {
+    dottedPath: 'controlPlane.coredns.deployment.replicas',
+    isLost: (runningRelease, newRelease) =>
+      countCorednsReplicas(runningRelease) > 1 && countCorednsReplicas(newRelease) === 1,
+    title: () => t`From now on, a node failure makes DNS unavailable`,
+    explanation: () =>
       t`Only one CoreDNS pod remains. If its node fails, names cannot be resolved until it runs elsewhere.`,
-    ),
-    ...reportLossIf(
-      isKindRemoved('PodDisruptionBudget') && newReplicas > 1,
-      'controlPlane.advanced.podDisruptionBudget.enabled',
-      t`A node drain can evict several replicas at once`,
-      t`Without a PodDisruptionBudget, a node drain can make the API unavailable.`,
-    ),
-  ]
+  },
+  {
+    dottedPath: 'controlPlane.advanced.podDisruptionBudget.enabled',
+    isLost: (runningRelease, newRelease) =>
+      isKindRemoved('PodDisruptionBudget', runningRelease, newRelease) &&
+      countControlPlaneReplicas(newRelease) > 1,
+    title: () => t`A node drain can evict several replicas at once`,
+    explanation: () => t`Without a PodDisruptionBudget, a node drain can make the API unavailable.`,
+  },
+]
+
+/** Lists the protections that the running release has and the new one lacks, the worst loss first. */
+export function listPermanentLosses(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly Loss[] {
+  return protections
+    .filter(({ isLost }) => isLost(runningRelease, newRelease))
+    .map(({ dottedPath, title, explanation }) => ({
+      path: splitDottedPath(dottedPath),
+      title: title(),
+      explanation: explanation(),
+    }))
+}
+
+function countControlPlaneReplicas(release: RenderedRelease): number {
+  return countWorkloadReplicas(findReleaseObjects(release).controlPlane)
+}
+
+/** Counts the pods of the virtual cluster's own CoreDNS that run on the host cluster. */
+function countCorednsReplicas(release: RenderedRelease): number {
+  return findCorednsSyncedToHost(release.effective, getChartMinorNumber(release))?.replicas ?? 0
+}
+
+function hasPodSecurityStandard(release: RenderedRelease): boolean {
+  return Boolean(readReleaseValue(release, 'policies.podSecurityStandard'))
+}
+
+function isKindRemoved(kind: string, runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  return hasObjectOfKind(runningRelease, kind) && !hasObjectOfKind(newRelease, kind)
+}
+
+function hasObjectOfKind({ manifests }: RenderedRelease, kind: string): boolean {
+  return manifests.some(({ object }) => object?.['kind'] === kind)
 }

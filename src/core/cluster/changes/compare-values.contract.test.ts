@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import { compareValues } from './compare-manifests.ts'
+import { compareValues } from './compare-values.ts'
 
 it.each<[JsonObject, JsonObject, readonly (readonly string[])[]]>([
   [{ a: { b: 1 } }, { a: { b: 2 } }, [['changed', 'a.b: 1 becomes 2']]],

@@ -5,80 +5,106 @@ import { type ChangeEffect, createEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 
 // With `experimental.deploy.vcluster`, vCluster installs manifests and Helm charts inside the virtual
-// cluster. This file detects when a change from the running release (`from`) to the new one (`to`) removes
-// some of them.
+// cluster, and deletes them again when they leave the values. This file detects such removals. Source:
+// pkg/controllers/deploy of loft-sh/vcluster 0.36.1.
 
-const manifestsPath = splitDottedPath('experimental.deploy.vcluster.manifests')
-const templatePath = splitDottedPath('experimental.deploy.vcluster.manifestsTemplate')
 const chartsPath = splitDottedPath('experimental.deploy.vcluster.helm')
+
+/** A setting whose text consists of YAML documents. */
+interface ManifestSetting {
+  readonly path: Path
+  /** Returns the ID of the object in one document, or null if it has none. */
+  readonly identifyDocument: (document: string) => string | null
+}
+
+const manifestSettings: readonly ManifestSetting[] = [
+  { path: splitDottedPath('experimental.deploy.vcluster.manifests'), identifyDocument: readObjectId },
+  {
+    path: splitDottedPath('experimental.deploy.vcluster.manifestsTemplate'),
+    identifyDocument: readTemplatedObjectId,
+  },
+]
+
+/** Matches an action of a Go template, such as `{{ .Values.name }}`. */
+const templateActionPattern = /\{\{[^{}]*\}\}/g
+const nonWordCharacterPattern = /\W/g
+
+/** Warns about the objects that vCluster will delete, and the charts that it will uninstall. */
+export function listDeletedDeployEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const settings = findSettingsWithRemovedObjects(runningRelease, newRelease)
+  const effects = settings.map(({ path }) => createEffect('manifests-deleted', [path]))
+  if (isAnyChartRemoved(runningRelease, newRelease))
+    effects.push(createEffect('charts-uninstalled', [chartsPath]))
+  return effects
+}
+
+function findSettingsWithRemovedObjects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ManifestSetting[] {
+  const changedSettings = manifestSettings.filter(
+    ({ path }) => read.string(runningRelease.effective, path) !== read.string(newRelease.effective, path),
+  )
+  // If no text has changed, no YAML needs to be parsed.
+  if (changedSettings.length === 0) return []
+  // An object is kept as long as either of the settings has it.
+  const keptObjectIds = new Set(manifestSettings.flatMap((setting) => listObjectIds(newRelease, setting)))
+  return changedSettings.filter((setting) =>
+    listObjectIds(runningRelease, setting).some((id) => !keptObjectIds.has(id)),
+  )
+}
+
+function listObjectIds(
+  release: RenderedRelease,
+  { path, identifyDocument }: ManifestSetting,
+): readonly string[] {
+  const documents = read.string(release.effective, path).split('\n---')
+  return documents.map(identifyDocument).filter((id) => id !== null)
+}
 
 /**
  * Returns the API version, kind, namespace and name, which identify an object for vCluster. Returns null if
- * the text is not an object.
+ * the document is not an object.
  */
-function readObjectId(text: string): string | null {
+function readObjectId(document: string): string | null {
   try {
-    const object = fromYaml(text)
-    const readField = (path: string): string => read.scalarAsString(object, splitDottedPath(path))
-    if (readField('kind') === '') return null
-    return [
-      readField('apiVersion'),
-      readField('kind'),
-      readField('metadata.namespace') || 'default',
-      readField('metadata.name'),
-    ].join(' ')
+    const object = fromYaml(document)
+    const readField = (dottedPath: string): string => read.scalarAsString(object, splitDottedPath(dottedPath))
+    const kind = readField('kind')
+    if (kind === '') return null
+    const namespace = readField('metadata.namespace') || 'default'
+    return [readField('apiVersion'), kind, namespace, readField('metadata.name')].join(' ')
   } catch {
     return null
   }
 }
 
 /**
- * Lists the IDs of the objects in a text of manifests. In a template, `{{ .Values.a }}` is replaced by
- * `Valuesa` so that the YAML can be parsed. If a document still cannot be parsed, its whole text is the ID,
- * because any change to it may remove an object.
+ * Identifies a document of a template. `{{ .Values.a }}` is replaced by `Valuesa` so that the YAML can be
+ * parsed. If that still fails, the whole text is the ID, because any change to it may remove an object.
  */
-function listObjectIds({ effective }: RenderedRelease, path: Path): readonly string[] {
-  const documents = read.string(effective, path).split('\n---')
-  if (path === manifestsPath) return documents.flatMap((document) => readObjectId(document) ?? [])
-  return documents.flatMap((document) => {
-    const textWithoutActions = document.replaceAll(/\{\{[^{}]*\}\}/g, (action) =>
-      action.replaceAll(/\W/g, ''),
-    )
-    const objectId = readObjectId(textWithoutActions)
-    if (objectId !== null) return [objectId]
-    return document.includes('{{') ? [document.trim()] : []
-  })
+function readTemplatedObjectId(document: string): string | null {
+  const plainDocument = document.replaceAll(templateActionPattern, (action) =>
+    action.replaceAll(nonWordCharacterPattern, ''),
+  )
+  const objectId = readObjectId(plainDocument)
+  if (objectId !== null) return objectId
+  return document.includes('{{') ? document.trim() : null
 }
 
-const listHelmReleases = ({ effective }: RenderedRelease): readonly string[] =>
-  read.objectList(effective, chartsPath).map((entry) => {
-    const name = read.string(entry, ['release', 'name']) || read.string(entry, ['chart', 'name'])
-    return `${read.string(entry, ['release', 'namespace']) || 'default'}/${name}`
-  })
+function isAnyChartRemoved(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const keptChartIds = new Set(listDeployedChartIds(newRelease))
+  return listDeployedChartIds(runningRelease).some((id) => !keptChartIds.has(id))
+}
 
-/**
- * Warns that vCluster deletes the manifests and charts that are removed from the values. Source:
- * pkg/controllers/deploy of loft-sh/vcluster 0.36.1.
- */
-export function listDeletedDeployEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
-): readonly ChangeEffect[] {
-  const textPaths = [manifestsPath, templatePath]
-  const changedPaths = textPaths.filter(
-    (path) => read.string(from.effective, path) !== read.string(to.effective, path),
-  )
-  const newObjectIds = new Set(
-    changedPaths.length > 0 ? textPaths.flatMap((path) => listObjectIds(to, path)) : [],
-  )
-  const pathsWithRemovedObjects = changedPaths.filter((path) =>
-    listObjectIds(from, path).some((id) => !newObjectIds.has(id)),
-  )
-  const newReleases = new Set(listHelmReleases(to))
-  return [
-    ...pathsWithRemovedObjects.map((path) => createEffect('manifests-deleted', [path])),
-    ...(listHelmReleases(from).every((release) => newReleases.has(release))
-      ? []
-      : [createEffect('charts-uninstalled', [chartsPath])]),
-  ]
+/** Identifies each chart inside the virtual cluster by the `namespace/name` under which it is installed. */
+function listDeployedChartIds(release: RenderedRelease): readonly string[] {
+  return read.objectList(release.effective, chartsPath).map((entry) => {
+    const namespace = read.string(entry, ['release', 'namespace']) || 'default'
+    const name = read.string(entry, ['release', 'name']) || read.string(entry, ['chart', 'name'])
+    return `${namespace}/${name}`
+  })
 }

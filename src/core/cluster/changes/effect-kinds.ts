@@ -3,11 +3,14 @@ import type { Severity } from '../topology/severity.ts'
 import type { StepName } from './steps.ts'
 
 // The table of everything that a change of values or version can do to a running virtual cluster, with the
-// text shown for each.
+// text shown for each. The IDs of groups and effects appear in the JSON output, so they cannot be renamed.
 
 /**
- * The groups of effects, from worst to harmless. `take-back`: accepted, but causes damage, so it should be
- * reverted. `refused`: rejected. `restarts`: pods restart. `at-once`: applies without a restart.
+ * The groups of effects, from worst to harmless:
+ * - `take-back`: the change is accepted, but causes damage, so the user should revert it.
+ * - `refused`: Helm, Kubernetes or the control plane rejects the change.
+ * - `restarts`: pods restart.
+ * - `at-once`: the change applies without a restart.
  */
 export const effectGroups = ['take-back', 'refused', 'restarts', 'at-once'] as const
 export type EffectGroup = (typeof effectGroups)[number]
@@ -30,8 +33,11 @@ const warning = defineKindWithSeverity('warning')
 const info = defineKindWithSeverity('info')
 
 /**
- * Every possible effect on a running virtual cluster, the worst first. Severity and steps are defaults; the
- * code that finds an effect may override them and names its source.
+ * Every possible effect by its ID, the worst first. The code that detects an effect may override its severity
+ * and steps.
+ *
+ * Some endings of IDs recur: `-fixed` is a setting that cannot change after the installation, `-unchecked` a
+ * harmful change that vCluster does not reject, `-back` a downgrade, and `-away` a short outage.
  */
 const kindsByGroup = {
   'take-back': {
@@ -270,8 +276,8 @@ const kindsByGroup = {
     'kubernetes-skips': warning(() => t`Kubernetes skips a minor version.`, 'keep-kubernetes'),
     'kubernetes-minor': info(() => t`Kubernetes is upgraded by one minor version.`),
     downgrade: warning(() => t`vCluster does not support downgrades. Take a snapshot first.`, 'snapshot'),
-    // Only the headline says that the API stays available, because that needs both the control plane and etcd
-    // to stay up.
+    // This text does not promise that the API stays available, because that also depends on etcd. Only the
+    // summary of the whole change, in `headline.ts`, knows both.
     rolling: info(
       () =>
         t`The control-plane pods restart one at a time. New workload pods wait until there is a new leader.`,
@@ -338,12 +344,14 @@ const kindsByGroup = {
   },
 } as const satisfies Record<EffectGroup, Record<string, EffectKind>>
 
-/** The name of any effect in the table above, such as `api-down`. */
+/** The ID of any effect in the table above, such as `api-down`. */
 export type EffectName = { [G in EffectGroup]: keyof (typeof kindsByGroup)[G] }[EffectGroup]
 
-/** All effects in one table, in the same order. */
+type GroupedEffectKind = EffectKind & { readonly group: EffectGroup }
+
+/** All effects by their ID, each with its group, in the same order as above. */
 export const effectKinds = Object.fromEntries(
   effectGroups.flatMap((group) =>
-    Object.entries<EffectKind>(kindsByGroup[group]).map(([name, kind]) => [name, { ...kind, group }]),
+    Object.entries<EffectKind>(kindsByGroup[group]).map(([id, kind]) => [id, { ...kind, group }]),
   ),
-) as Readonly<Record<EffectName, EffectKind & { readonly group: EffectGroup }>>
+) as Readonly<Record<EffectName, GroupedEffectKind>>

@@ -4,58 +4,27 @@ import type { EffectGroup, EffectName } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
 import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
 
-// Writes the headline of a change to a running virtual cluster, and the title and note of each group of
-// effects below it. The groups are `take-back` (accepted, but harmful), `refused`, `restarts` and `at-once`.
-// A row is one changed setting with its effects.
+// Writes the one-line summary of a change to a running virtual cluster, and the title and note of each group
+// of effects below it. A row is one changed setting with its effects.
 
-/**
- * Whether every rejected change can still be made by hand: its steps then include the upgrade.
- * `effectsOfNoSingleSetting` belong to no single setting, and do not count.
- */
-const canApplyManually = (effects: readonly ChangeEffect[]): boolean =>
-  effects.every(
-    (change) =>
-      getEffectGroup(change.name) !== 'refused' ||
-      effectsOfNoSingleSetting.has(change.name) ||
-      change.remedySteps.includes('upgrade'),
-  )
+/** The group of the changes that are accepted but cause damage, so that the user should revert them. */
+const damageGroup = 'take-back'
 
-export const formatEffectGroupTitle = (group: EffectGroup, effects: readonly ChangeEffect[]): string =>
-  ({
-    'take-back': t`Revert`,
-    refused: canApplyManually(effects) ? t`Manual steps` : t`Rejected`,
-    restarts: t`Restarts`,
-    'at-once': t`Immediately`,
-  })[group]
+/** The group of the changes that Helm, Kubernetes or the control plane rejects. */
+const rejectedGroup = 'refused'
 
-/** The note shown once for a group. */
-export function formatEffectGroupNote(group: EffectGroup, effects: readonly ChangeEffect[]): string {
-  if (group === 'refused' && canApplyManually(effects))
-    return t`Without the steps of the plan, the upgrade is rejected halfway.`
-  const generalEffect = effects.find(
-    ({ name }) => effectsOfNoSingleSetting.has(name) && getEffectGroup(name) === group,
-  )
-  if (generalEffect) return summariseEffect(generalEffect.name)
-  if (group === 'take-back') return t`This change is not rejected, but it causes damage.`
-  return group === 'refused' ? t`This change does not take effect.` : ''
+/** A headline, and the effects for which it is used. */
+interface EffectTitle {
+  readonly effectIds: readonly EffectName[]
+  readonly title: () => string
 }
 
-/** Each entry has a title, and the effects for which it is used. */
-type TitleTable = readonly (readonly [effects: readonly EffectName[], title: () => string])[]
-
-/** Returns the first title of the table that applies to one of the effects, or null. */
-function findWorstTitle(titles: TitleTable, effects: readonly ChangeEffect[]): string | null {
-  for (const [names, formatTitle] of titles)
-    if (effects.some(({ name }) => names.includes(name))) return formatTitle()
-  return null
-}
-
-/** Titles for the case that only one change causes damage, the worst first. */
-const damageTitles: TitleTable = [
-  [['namespace-pruned'], () => t`The namespace would be deleted, with all data`],
-  [['tenant-emptied', 'service-removed'], () => t`One change would delete all workloads`],
-  [
-    [
+/** The headlines for the case that only one change causes damage, the worst first. */
+const damageTitles: readonly EffectTitle[] = [
+  { effectIds: ['namespace-pruned'], title: () => t`The namespace would be deleted, with all data` },
+  { effectIds: ['tenant-emptied', 'service-removed'], title: () => t`One change would delete all workloads` },
+  {
+    effectIds: [
       'etcd-second-cluster',
       'etcd-members-never-join',
       'etcd-quorum-lost',
@@ -63,105 +32,182 @@ const damageTitles: TitleTable = [
       'etcd-back',
       'etcd-skips',
     ],
-    () => t`One change would break etcd`,
-  ],
-  [['kubernetes-back'], () => t`One change would break Kubernetes`],
-  [['workers-deleted'], () => t`Workers are deleted, with their volumes`],
-  [['nodes-deleted'], () => t`Pods on nodes without these labels are deleted`],
-  [['charts-uninstalled'], () => t`Charts are uninstalled from the virtual cluster`],
-  [['manifests-deleted'], () => t`Objects are deleted from the virtual cluster`],
+    title: () => t`One change would break etcd`,
+  },
+  { effectIds: ['kubernetes-back'], title: () => t`One change would break Kubernetes` },
+  { effectIds: ['workers-deleted'], title: () => t`Workers are deleted, with their volumes` },
+  { effectIds: ['nodes-deleted'], title: () => t`Pods on nodes without these labels are deleted` },
+  { effectIds: ['charts-uninstalled'], title: () => t`Charts are uninstalled from the virtual cluster` },
+  { effectIds: ['manifests-deleted'], title: () => t`Objects are deleted from the virtual cluster` },
 ]
 
-/**
- * Counts the upgrades that a change takes: one per minor version, as only those are tested, plus one if a
- * patch release must come first.
- */
-export const countUpgrades = (
-  from: RenderedRelease,
-  to: RenderedRelease,
-  effects: readonly ChangeEffect[],
-): number =>
-  Math.max(1, getChartMinorNumber(to) - getChartMinorNumber(from)) +
-  Number(effects.some(({ name }) => name === 'patch-first'))
-
-/** Summarises a change by its worst row or effect. `upgradeCount` comes from `countUpgrades`. */
-export function buildChangeHeadline(
-  rows: readonly ChangedValueRow[],
-  effects: readonly ChangeEffect[],
-  upgradeCount = 1,
-): WorstEffectTexts {
-  const damageCount = rows.filter(({ group }) => group === 'take-back').length
-  const rejectedCount = rows.filter(({ group }) => group === 'refused').length
-  const detail = rows[0]?.explanation ?? ''
-  if (damageCount > 0) {
-    const singleTitle = findWorstTitle(damageTitles, effects) ?? t`One change causes damage`
-    return {
-      title: damageCount === 1 ? singleTitle : t`${damageCount} changes cause damage`,
-      shortTitle: damageCount === 1 ? t`1 change to revert` : t`${damageCount} changes to revert`,
-      detail,
-    }
-  }
-  if (rejectedCount > 0) {
-    const [singularTitle, pluralTitle] = canApplyManually(effects)
-      ? [t`One change needs manual steps`, t`${rejectedCount} changes need manual steps`]
-      : [t`One change is rejected`, t`${rejectedCount} changes are rejected`]
-    const title = rejectedCount === 1 ? singularTitle : pluralTitle
-    return { title, shortTitle: title, detail }
-  }
-  const title = findLossTitle(rows, effects) ?? describeRestarts(effects, upgradeCount)
-  return { title, shortTitle: title, detail }
-}
-
-/**
- * Titles for changes after which something is gone for good, the worst first. They matter more than the
- * restart.
- */
-const lossTitles: TitleTable = [
-  [['data-left-on-node'], () => t`The data is lost if the pod changes its node`],
-  [['etcd-too-old-for-36'], () => t`etcd needs an intermediate upgrade`],
-  [['quota-blocks-rollout'], () => t`The quota blocks the rollout`],
-  [['paused'], () => t`The control plane stops`],
-  [['tenant-pods-recreated'], () => t`All workload pods are recreated`],
-  [['distro-converted', 'distro-converted-late'], () => t`k3s is converted to k8s, which cannot be undone`],
-  [['address-lost'], () => t`The load balancer and its address are deleted`],
-  [['services-deleted'], () => t`Replicated Services are deleted`],
-  [['classes-deleted'], () => t`Classes that exist only in the virtual cluster are deleted`],
+/** The headlines for consequences that matter more than a restart, the worst first. */
+const seriousConsequenceTitles: readonly EffectTitle[] = [
+  { effectIds: ['data-left-on-node'], title: () => t`The data is lost if the pod changes its node` },
+  { effectIds: ['etcd-too-old-for-36'], title: () => t`etcd needs an intermediate upgrade` },
+  { effectIds: ['quota-blocks-rollout'], title: () => t`The quota blocks the rollout` },
+  { effectIds: ['paused'], title: () => t`The control plane stops` },
+  { effectIds: ['tenant-pods-recreated'], title: () => t`All workload pods are recreated` },
+  {
+    effectIds: ['distro-converted', 'distro-converted-late'],
+    title: () => t`k3s is converted to k8s, which cannot be undone`,
+  },
+  { effectIds: ['address-lost'], title: () => t`The load balancer and its address are deleted` },
+  { effectIds: ['services-deleted'], title: () => t`Replicated Services are deleted` },
+  {
+    effectIds: ['classes-deleted'],
+    title: () => t`Classes that exist only in the virtual cluster are deleted`,
+  },
 ]
 
-/** Returns the title for the worst thing that the change removes or stops, or null. */
-export function findLossTitle(
-  rows: readonly ChangedValueRow[],
-  effects: readonly ChangeEffect[],
-): string | null {
-  return (
-    findWorstTitle(lossTitles, effects) ??
-    rows.find(({ lossTitle }) => lossTitle !== undefined)?.lossTitle ??
-    null
-  )
-}
-
-/** Effects that only accompany a restart of the control plane, and say nothing certain about the API. */
-const sideEffects: ReadonlySet<EffectName> = new Set([
+/** These effects only accompany a restart of the control plane, and say nothing certain about the API. */
+const effectsAccompanyingRestart: ReadonlySet<EffectName> = new Set([
   'two-syncers',
   'etcd-perhaps-away',
   'etcd-perhaps-rolling',
 ])
 
+/**
+ * Summarises a change by the worst that it does: damage, a rejection, another serious consequence, or a
+ * restart.
+ * @param rows the changed settings, sorted with the worst first
+ */
+export function buildChangeHeadline(
+  rows: readonly ChangedValueRow[],
+  effects: readonly ChangeEffect[],
+  upgradeCount = 1,
+): WorstEffectTexts {
+  const [worstRow] = rows
+  const detail = worstRow?.explanation ?? ''
+  const damageCount = rows.filter(({ group }) => group === damageGroup).length
+  if (damageCount > 0) return { ...describeDamage(damageCount, effects), detail }
+  const rejectedCount = rows.filter(({ group }) => group === rejectedGroup).length
+  const title =
+    rejectedCount > 0
+      ? describeRejections(rejectedCount, effects)
+      : (findLossTitle(rows, effects) ?? describeRestarts(effects, upgradeCount))
+  return { title, shortTitle: title, detail }
+}
+
+/**
+ * Counts the upgrades that a change takes: one per minor version, as only those are tested, plus one if a
+ * patch release must come first.
+ */
+export function countUpgrades(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  effects: readonly ChangeEffect[],
+): number {
+  const minorDistance = getChartMinorNumber(newRelease) - getChartMinorNumber(runningRelease)
+  const upgradeCount = Math.max(1, minorDistance)
+  return hasEffect(effects, 'patch-first') ? upgradeCount + 1 : upgradeCount
+}
+
+/**
+ * Returns the headline for the worst consequence that matters more than a restart, such as a deleted load
+ * balancer, or null if there is none.
+ */
+export function findLossTitle(
+  rows: readonly ChangedValueRow[],
+  effects: readonly ChangeEffect[],
+): string | null {
+  const effectTitle = findWorstTitle(seriousConsequenceTitles, effects)
+  if (effectTitle !== null) return effectTitle
+  const rowWithLoss = rows.find(({ lossTitle }) => lossTitle !== undefined)
+  return rowWithLoss?.lossTitle ?? null
+}
+
+export function formatEffectGroupTitle(group: EffectGroup, effects: readonly ChangeEffect[]): string {
+  if (group === damageGroup) return t`Revert`
+  if (group === rejectedGroup) return canApplyManually(effects) ? t`Manual steps` : t`Rejected`
+  return group === 'restarts' ? t`Restarts` : t`Immediately`
+}
+
+/** Returns the note that is shown once for a group, or '' if it has none. */
+export function formatEffectGroupNote(group: EffectGroup, effects: readonly ChangeEffect[]): string {
+  if (group === rejectedGroup && canApplyManually(effects)) {
+    return t`Without the steps of the plan, the upgrade is rejected halfway.`
+  }
+  const wholeChangeEffect = effects.find(
+    (effect) => concernsWholeChange(effect) && getEffectGroup(effect.name) === group,
+  )
+  if (wholeChangeEffect) return summariseEffect(wholeChangeEffect.name)
+  if (group === damageGroup) return t`This change is not rejected, but it causes damage.`
+  if (group === rejectedGroup) return t`This change does not take effect.`
+  return ''
+}
+
+function describeDamage(
+  damageCount: number,
+  effects: readonly ChangeEffect[],
+): Omit<WorstEffectTexts, 'detail'> {
+  if (damageCount > 1) {
+    return { title: t`${damageCount} changes cause damage`, shortTitle: t`${damageCount} changes to revert` }
+  }
+  return {
+    title: findWorstTitle(damageTitles, effects) ?? t`One change causes damage`,
+    shortTitle: t`1 change to revert`,
+  }
+}
+
+function describeRejections(rejectedCount: number, effects: readonly ChangeEffect[]): string {
+  if (canApplyManually(effects)) {
+    return rejectedCount === 1
+      ? t`One change needs manual steps`
+      : t`${rejectedCount} changes need manual steps`
+  }
+  return rejectedCount === 1 ? t`One change is rejected` : t`${rejectedCount} changes are rejected`
+}
+
+/**
+ * Whether every rejected setting can still be changed by hand, which is so if its steps lead to the upgrade.
+ */
+function canApplyManually(effects: readonly ChangeEffect[]): boolean {
+  const rejectedSettingEffects = effects.filter(
+    (effect) => getEffectGroup(effect.name) === rejectedGroup && !concernsWholeChange(effect),
+  )
+  return rejectedSettingEffects.every(({ remedySteps }) => remedySteps.includes('upgrade'))
+}
+
 function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number): string {
-  if (effects.some(({ name }) => name === 'resumed')) return t`The control plane starts again`
-  const restart = effects.find(({ name }) => effectsOfNoSingleSetting.has(name) && !sideEffects.has(name))
+  if (hasEffect(effects, 'resumed')) return t`The control plane starts again`
+  // Without damage and rejections, the effects of the whole change are those that say how it restarts.
+  const restart = effects.find(
+    (effect) => concernsWholeChange(effect) && !effectsAccompanyingRestart.has(effect.name),
+  )
   if (!restart || restart.name === 'no-restart') return t`Nothing restarts`
   if (restart.name === 'services-restart') return t`The machines restart one at a time`
-  const isRolling = restart.name === 'rolling' || restart.name === 'etcd-rolling'
-  if (isRolling && effects.some(({ name }) => name === 'etcd-perhaps-away'))
-    return upgradeCount > 1
+
+  const hasSeveralUpgrades = upgradeCount > 1
+  const isRollingRestart = restart.name === 'rolling' || restart.name === 'etcd-rolling'
+  if (!isRollingRestart) {
+    return hasSeveralUpgrades
+      ? t`${upgradeCount} upgrades, the API is unavailable during each`
+      : t`One restart, the API is unavailable meanwhile`
+  }
+  // Even a rolling restart interrupts the API if etcd is unavailable meanwhile.
+  const mayEtcdBeUnavailable = hasEffect(effects, 'etcd-perhaps-away')
+  if (mayEtcdBeUnavailable) {
+    return hasSeveralUpgrades
       ? t`${upgradeCount} upgrades, the API may be unavailable meanwhile`
       : t`One restart, the API may be unavailable meanwhile`
-  if (upgradeCount > 1)
-    return isRolling
-      ? t`${upgradeCount} upgrades, the API stays available`
-      : t`${upgradeCount} upgrades, the API is unavailable during each`
-  return isRolling
-    ? t`One restart, the API stays available`
-    : t`One restart, the API is unavailable meanwhile`
+  }
+  return hasSeveralUpgrades
+    ? t`${upgradeCount} upgrades, the API stays available`
+    : t`One restart, the API stays available`
+}
+
+/** Returns the first title that applies to one of the effects, or null. */
+function findWorstTitle(titles: readonly EffectTitle[], effects: readonly ChangeEffect[]): string | null {
+  const worstEntry = titles.find(({ effectIds }) => effectIds.some((id) => hasEffect(effects, id)))
+  return worstEntry ? worstEntry.title() : null
+}
+
+function hasEffect(effects: readonly ChangeEffect[], id: EffectName): boolean {
+  return effects.some(({ name }) => name === id)
+}
+
+/** Some effects, such as a restart, follow from the change as a whole and not from one setting. */
+function concernsWholeChange({ name }: ChangeEffect): boolean {
+  return effectsOfNoSingleSetting.has(name)
 }

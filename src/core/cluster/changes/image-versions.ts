@@ -9,8 +9,8 @@ import {
   readKubernetesTag,
 } from './versions.ts'
 
-// Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. `from`
-// is the running release, and `to` the new one.
+// Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. The
+// `describe…` functions return a list with one sentence, or an empty list if there is nothing to say.
 
 /** The tags of an image before and after an upgrade. They may be equal. */
 interface ImageTags {
@@ -22,65 +22,94 @@ interface ImageTags {
 const pairTags = (before: string, after: string): ImageTags | null =>
   before === '' || after === '' ? null : { before, after }
 
-/** Returns null if the tags are unknown, or come only from a guess of the host cluster's version. */
-function readKubernetesTags(from: RenderedRelease, to: RenderedRelease): ImageTags | null {
-  const [before, after] = [readKubernetesTag(from), readKubernetesTag(to)]
-  // While both charts follow the host cluster, its minor version selects the patch version.
-  const isPatchGuessed = followsGuessedHost(from) && parseMinorNumber(before) === parseMinorNumber(after)
-  return isPatchGuessed || dependsOnGuessedHostVersion(from, to) ? null : pairTags(before, after)
+/** Returns null if the tags are unknown, or rest on a guess of the host cluster's Kubernetes version. */
+function readKubernetesTags(runningRelease: RenderedRelease, newRelease: RenderedRelease): ImageTags | null {
+  const before = readKubernetesTag(runningRelease)
+  const after = readKubernetesTag(newRelease)
+  // Some releases take their Kubernetes minor version from the host cluster. If we only guess that one, we
+  // cannot tell how the patch version changes within it.
+  const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
+  const isPatchVersionGuessed = followsGuessedHost(runningRelease) && isSameMinor
+  if (isPatchVersionGuessed) return null
+  // Nor can we compare the tags if only one of the two releases follows that guess.
+  if (dependsOnGuessedHostVersion(runningRelease, newRelease)) return null
+  return pairTags(before, after)
 }
 
 const keepIfChanged = (tags: ImageTags | null): ImageTags | null =>
   tags && tags.before !== tags.after ? tags : null
 
 /** Returns the old and new tag of Kubernetes; null if it is not known to change. */
-export const findKubernetesChange = (from: RenderedRelease, to: RenderedRelease): ImageTags | null =>
-  keepIfChanged(readKubernetesTags(from, to))
+export const findKubernetesChange = (
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): ImageTags | null => keepIfChanged(readKubernetesTags(runningRelease, newRelease))
 
 /** Returns the old and new tag of deployed etcd; null if it is not known to change. */
-export const findEtcdChange = (from: RenderedRelease, to: RenderedRelease): ImageTags | null =>
-  keepIfChanged(pairTags(readEtcdTag(from), readEtcdTag(to)))
+export const findEtcdChange = (
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): ImageTags | null => keepIfChanged(pairTags(readEtcdTag(runningRelease), readEtcdTag(newRelease)))
 
 /**
- * Lists the chart versions of an upgrade whose charts we have not seen, so that more may change than our
- * manifests show. Empty if the chart stays the same, because only the values can then change an image.
+ * Lists the chart versions of an upgrade that we can only approximate, with the templates of another patch
+ * release. More may then change than our manifests show. The list is empty if the chart stays the same,
+ * because only the values can then change an image.
  */
-export function listUnseenCharts(from: RenderedRelease, to: RenderedRelease): readonly string[] {
-  if (from.catalog.chartVersion === to.catalog.chartVersion) return []
-  return [from.catalog, to.catalog]
+export function listUnseenCharts(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly string[] {
+  if (runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion) return []
+  return [runningRelease.catalog, newRelease.catalog]
     .filter((catalog) => !hasSeenChart(catalog))
     .map(({ chartVersion }) => chartVersion)
 }
 
 /** Checks whether Kubernetes is known to keep its exact version. */
-export function isKubernetesUnchanged(from: RenderedRelease, to: RenderedRelease): boolean {
-  const tags = readKubernetesTags(from, to)
-  return tags !== null && tags.before === tags.after && listUnseenCharts(from, to).length === 0
+export function isKubernetesUnchanged(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const tags = readKubernetesTags(runningRelease, newRelease)
+  return (
+    tags !== null && tags.before === tags.after && listUnseenCharts(runningRelease, newRelease).length === 0
+  )
 }
 
-/** Returns a sentence with the old and new version of Kubernetes; none if it is not known to change. */
-export function describeKubernetesChange(from: RenderedRelease, to: RenderedRelease): readonly string[] {
-  const change = findKubernetesChange(from, to)
+/** Names the old and new version of Kubernetes, if it is known to change. */
+export function describeKubernetesChange(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly string[] {
+  const change = findKubernetesChange(runningRelease, newRelease)
   if (!change) return []
   const { before, after } = change
-  const [oldMinor, newMinor] = [parseMinorNumber(before), parseMinorNumber(after)]
-  return oldMinor && newMinor && newMinor - oldMinor >= 2
-    ? [t`Kubernetes goes from ${before} to ${after}, one minor version at a time.`]
-    : [t`Kubernetes goes from ${before} to ${after}.`]
+  const oldKubeMinor = parseMinorNumber(before)
+  const newKubeMinor = parseMinorNumber(after)
+  const spansSeveralMinors = oldKubeMinor && newKubeMinor && newKubeMinor - oldKubeMinor >= 2
+  if (spansSeveralMinors) return [t`Kubernetes goes from ${before} to ${after}, one minor version at a time.`]
+  return [t`Kubernetes goes from ${before} to ${after}.`]
 }
 
-/** Returns a sentence with the old and new version of deployed etcd; none if it is not known to change. */
-export function describeEtcdChange(from: RenderedRelease, to: RenderedRelease): readonly string[] {
-  const change = findEtcdChange(from, to)
+/** Names the old and new version of deployed etcd, if it is known to change. */
+export function describeEtcdChange(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly string[] {
+  const change = findEtcdChange(runningRelease, newRelease)
   return change ? [t`etcd goes from ${change.before} to ${change.after}.`] : []
 }
 
-/** Returns a sentence that names the charts that we have not seen; none if we have seen both. */
-export function describeUnseenCharts(from: RenderedRelease, to: RenderedRelease): readonly string[] {
-  const [first, second] = listUnseenCharts(from, to)
-  if (first === undefined) return []
-  const charts = second === undefined ? first : t`${first} and ${second}`
-  return findKubernetesChange(from, to) || findEtcdChange(from, to)
-    ? [t`We have not seen chart ${charts}, so these versions may differ, and other images may change.`]
-    : [t`We have not seen chart ${charts}, so images may change.`]
+/** Warns that images may change unnoticed, if we can only approximate one of the two charts. */
+export function describeUnseenCharts(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly string[] {
+  const [firstVersion, secondVersion] = listUnseenCharts(runningRelease, newRelease)
+  if (firstVersion === undefined) return []
+  const chartVersions = secondVersion === undefined ? firstVersion : t`${firstVersion} and ${secondVersion}`
+  const hasKnownImageChange =
+    findKubernetesChange(runningRelease, newRelease) !== null ||
+    findEtcdChange(runningRelease, newRelease) !== null
+  return hasKnownImageChange
+    ? [t`We have not seen chart ${chartVersions}, so these versions may differ, and other images may change.`]
+    : [t`We have not seen chart ${chartVersions}, so images may change.`]
 }

@@ -1,13 +1,14 @@
-/** Public API for changes to a running virtual cluster; loaded on demand. */
+// Predicts what a change of the values or the chart version does to a running virtual cluster: which objects
+// change, what restarts, what is rejected and what causes damage. This entry point is loaded on demand.
+
 export {
   compareManifests,
   type ManifestChanges,
   type ObjectChange,
   type ObjectRef,
   countObjectChanges,
-  compareValues,
-  type ValueChange,
 } from './compare-manifests.ts'
+export { compareValues, type ValueChange } from './compare-values.ts'
 export { type ChangeAnalysis, listChangeEffects } from './effects.ts'
 export { type ChangeEffect, namespacePrunedEffect, releaseReplacedEffect, summariseEffect } from './effect.ts'
 export { type EffectGroup, effectGroups } from './effect-kinds.ts'

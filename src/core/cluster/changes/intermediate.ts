@@ -16,18 +16,8 @@ import { getFirstInstalledMinor, listDistroChangeEffects, getReleaseDistro } fro
 import { readEtcdTag, readEtcdTagWithDigest, isEtcdTooOld, readKubernetesTag } from './versions.ts'
 
 // vCluster tests only upgrades by one minor version, so going from 0.30 to 0.33 takes intermediate upgrades
-// to 0.31 and 0.32. This file works out the values and effects of each. `from` is the running release, and
-// `to` the final one.
-
-const k3sPath: Path = ['controlPlane', 'distro', 'k3s']
-const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
-
-/**
- * Migrates the running overrides to a later chart. k3s is dropped from 0.32 on, the last chart that can
- * convert it to k8s.
- */
-export const migrateRunningOverrides = (overrides: JsonObject, catalog: Catalog): Migration =>
-  migrateValues(isAtLeast(catalog.minor, '0.32') ? unsetAtPath(overrides, k3sPath) : overrides, catalog)
+// to 0.31 and 0.32. This file works out the values and effects of each, on the way from the running release
+// to the target release.
 
 /** The upgrade to an intermediate version, with the running values adapted to it. */
 export interface IntermediateUpgrade extends Upgrade {
@@ -39,131 +29,220 @@ export interface IntermediateUpgrade extends Upgrade {
 
 /** The charts of an upgrade, and how to render them. */
 export interface UpgradeCharts {
-  /** The new chart, with the running one and those between them. */
+  /** It also refers to the running chart and the intermediate ones. */
   readonly chart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
-  readonly repair?: (state: RenderedRelease) => readonly ValueCorrection[]
+  readonly repair?: (release: RenderedRelease) => readonly ValueCorrection[]
 }
 
 /** An intermediate chart, rendered with the running values after their migration to it. */
-interface UpgradeStop {
+interface IntermediateVersion {
   readonly chart: LoadedChart
   readonly release: RenderedRelease
+  /** Set if this is a patch release of the running chart that is installed to update etcd. */
+  readonly isEtcdPatch?: boolean
 }
+
+/** The releases around an intermediate version, in the order in which they are installed. */
+interface SurroundingReleases {
+  /** Where the whole upgrade starts. */
+  readonly runningRelease: RenderedRelease
+  readonly precedingRelease: RenderedRelease
+  readonly followingRelease: RenderedRelease
+  /** Where the whole upgrade ends. */
+  readonly targetRelease: RenderedRelease
+}
+
+type RenderOverrides = (overrides: JsonObject) => RenderedRelease
+
+const k3sPath: Path = ['controlPlane', 'distro', 'k3s']
+const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
+const imageTagPath = splitDottedPath('controlPlane.statefulSet.image.tag')
+const lastMinorConvertingK3s = '0.32'
+
+/**
+ * Splits `v0.33.4-rc.1-fips@sha256:…` into the prefix `v`, the version `0.33.4-rc.1`, its minor version
+ * `0.33` and the suffix `-fips`.
+ */
+const imageTagPattern =
+  /^(?<prefix>v?)(?<version>(?<minor>\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)(?<suffix>[^@]*)/
+
+/** Matches the tags of etcd 3.0 to 3.5, such as `v3.5.21-0`. */
+const etcdBefore36Pattern = /^v?3\.[0-5]\./
+const etcd35VersionPattern = /3\.5\.\d+/
+
+/** etcd 3.6 requires a late 3.5 release first, and this is the one that we install. */
+const lateEtcd35Version = '3.5.25'
 
 /** Plans the upgrades that lead up to the final one, oldest first. */
 export function planIntermediateUpgrades(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
   charts: UpgradeCharts,
 ): readonly IntermediateUpgrade[] {
-  const { stops, startsWithEtcdPatch } = listUpgradeStops(from, to, charts)
-  const created = getFirstInstalledMinor(from)
+  const versions = listIntermediateVersions(runningRelease, targetRelease, charts)
+  const firstInstalledMinor = getFirstInstalledMinor(runningRelease)
   const upgrades: IntermediateUpgrade[] = []
-  let before: RenderedRelease = { ...from, firstInstalledMinor: created }
-  for (const [index, stop] of stops.entries()) {
-    // First correct the migrated values: the versions, then the findings, then what would damage the cluster.
-    const nextRelease = stops[index + 1]?.release ?? to
-    const versionCorrections = [
-      ...toCorrections(
-        t`Upgrade Kubernetes by one minor version at most`,
-        correctIntermediateKubernetes(before, stop.release, to),
-      ),
-      ...correctPinnedImageTag(from, stop.release),
-      ...correctEtcdVersion(before, stop.release, nextRelease, to),
-    ]
-    const render = (overrides: JsonObject): RenderedRelease => charts.render(stop.chart, overrides)
-    const withVersions = applyCorrections(stop.release, versionCorrections, render)
-    const repairs = charts.repair?.(withVersions) ?? []
-    const corrected = applyValueCorrections(before, applyCorrections(withVersions, repairs, render), render)
-
-    // Then list the effects of upgrading to the corrected values.
-    const upgrade = analyseUpgrade(before, corrected.release)
-    const { dropped } = migrateRunningOverrides(before.overrides, stop.chart.catalog)
-    const effects = [
-      ...(index === 0 && startsWithEtcdPatch ? [createEffect('patch-first')] : []),
-      ...(dropped.length > 0 ? [createEffect('setting-dropped', dropped)] : []),
-      ...upgrade.effects,
-    ]
-    const after = { ...corrected.release, firstInstalledMinor: created }
-    upgrades.push({
-      ...upgrade,
-      to: after,
-      effects,
-      corrections: [...versionCorrections, ...repairs, ...corrected.corrections],
-      open: [...corrected.unavoidableEffects, ...effects.filter((change) => change.name === 'chart-refuses')],
-    })
-    before = after
+  let precedingRelease: RenderedRelease = { ...runningRelease, firstInstalledMinor }
+  for (const [index, version] of versions.entries()) {
+    const followingRelease = versions[index + 1]?.release ?? targetRelease
+    const upgrade = planUpgrade(
+      version,
+      { runningRelease, precedingRelease, followingRelease, targetRelease },
+      charts,
+    )
+    upgrades.push(upgrade)
+    precedingRelease = upgrade.to
   }
   return upgrades
+}
+
+/**
+ * Combines the effects of the intermediate upgrades and the final one. Stops at the first upgrade that is not
+ * possible, unless Helm rejects the target values: only the final upgrade would report that.
+ * @param invalidPaths new settings that the rules report as errors
+ */
+export function sumEffectsOfUpgradePath(
+  runningRelease: RenderedRelease,
+  upgrades: readonly IntermediateUpgrade[],
+  targetRelease: RenderedRelease,
+  invalidPaths: readonly Path[] = [],
+): readonly ChangeEffect[] {
+  const impossibleUpgradeIndex = upgrades.findIndex((upgrade) => upgrade.open.length > 0)
+  const areTargetValuesAccepted = targetRelease.helmRejections.length === 0
+  if (impossibleUpgradeIndex >= 0 && areTargetValuesAccepted)
+    return sumEffects(upgrades.slice(0, impossibleUpgradeIndex + 1))
+  const releaseBeforeTarget = upgrades.at(-1)?.to ?? runningRelease
+  return sumEffects([...upgrades, analyseUpgrade(releaseBeforeTarget, targetRelease, invalidPaths)])
+}
+
+/**
+ * Migrates the running overrides to a later chart. Once that is the last chart that can convert k3s to k8s,
+ * or a newer one, the k3s settings are removed.
+ */
+export function migrateRunningOverrides(overrides: JsonObject, catalog: Catalog): Migration {
+  const mustLeaveK3s = isAtLeast(catalog.minor, lastMinorConvertingK3s)
+  return migrateValues(mustLeaveK3s ? unsetAtPath(overrides, k3sPath) : overrides, catalog)
+}
+
+/**
+ * Joins everything that the intermediate upgrades read from the target release, so that equal keys give equal
+ * upgrades.
+ */
+export function buildIntermediateCacheKey(target: RenderedRelease): string {
+  return [
+    target.catalog.minor,
+    getReleaseDistro(target),
+    target.topology.store,
+    readKubernetesTag(target),
+    readEtcdTag(target),
+  ].join(' ')
 }
 
 /**
  * Lists the charts to install on the way: each minor version in between, and before them a patch release if
  * one is needed.
  */
-function listUpgradeStops(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  { chart, render }: UpgradeCharts,
-): { readonly stops: readonly UpgradeStop[]; readonly startsWithEtcdPatch: boolean } {
-  const renderStop = (stopChart: LoadedChart): UpgradeStop => ({
-    chart: stopChart,
-    release: render(stopChart, migrateRunningOverrides(from.overrides, stopChart.catalog).values),
-  })
-  const minorStops = (chart.intermediateCharts ?? []).map(renderStop)
-  const firstRelease = minorStops[0]?.release ?? to
-  const needsEtcdPatch = isEtcdTooOld(from, firstRelease)
-  const needsConversion = listDistroChangeEffects(from, firstRelease).some(
-    (change) => change.name === 'distro-converted-late',
-  )
-  const { runningChart } = chart
-  // `catalog.own` marks a chart that the user has supplied.
+function listIntermediateVersions(
+  runningRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
+  charts: UpgradeCharts,
+): readonly IntermediateVersion[] {
+  const renderVersion = (chart: LoadedChart): IntermediateVersion => {
+    const migration = migrateRunningOverrides(runningRelease.overrides, chart.catalog)
+    return { chart, release: charts.render(chart, migration.values) }
+  }
+  const { runningChart, intermediateCharts } = charts.chart
+  const minorVersions = (intermediateCharts ?? []).map(renderVersion)
   const hasOfficialChart = runningChart && !runningChart.catalog.userChart
-  if (!hasOfficialChart || !(needsEtcdPatch || needsConversion))
-    return { stops: minorStops, startsWithEtcdPatch: false }
+  if (!hasOfficialChart) return minorVersions
+
   // Updating etcd and converting k3s are both done with the latest patch release of the running chart.
-  const patchStop = renderStop({ ...runningChart, catalog: getLatestPatchCatalog(runningChart.catalog) })
-  return { stops: [patchStop, ...minorStops], startsWithEtcdPatch: needsEtcdPatch }
+  const firstRelease = minorVersions[0]?.release ?? targetRelease
+  const needsEtcdPatch = isEtcdTooOld(runningRelease, firstRelease)
+  const needsK3sConversion = listDistroChangeEffects(runningRelease, firstRelease).some(
+    ({ name }) => name === 'distro-converted-late',
+  )
+  if (!needsEtcdPatch && !needsK3sConversion) return minorVersions
+  const patchVersion = renderVersion({
+    ...runningChart,
+    catalog: getLatestPatchCatalog(runningChart.catalog),
+  })
+  return [{ ...patchVersion, isEtcdPatch: needsEtcdPatch }, ...minorVersions]
+}
+
+/** Corrects the values of one intermediate version, and lists the effects of upgrading to them. */
+function planUpgrade(
+  version: IntermediateVersion,
+  surroundings: SurroundingReleases,
+  charts: UpgradeCharts,
+): IntermediateUpgrade {
+  const { precedingRelease } = surroundings
+  const render: RenderOverrides = (overrides) => charts.render(version.chart, overrides)
+
+  // Each round of corrections starts from the result of the one before: image versions, findings of the
+  // rules, and what would damage the cluster.
+  const imageCorrections = listImageCorrections(version.release, surroundings)
+  const releaseWithRightImages = applyCorrections(version.release, imageCorrections, render)
+  const ruleCorrections = charts.repair?.(releaseWithRightImages) ?? []
+  const releaseAfterRuleCorrections = applyCorrections(releaseWithRightImages, ruleCorrections, render)
+  const damagePrevention = applyValueCorrections(precedingRelease, releaseAfterRuleCorrections, render)
+
+  const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
+  const effects = [...listDetourEffects(version, precedingRelease), ...upgrade.effects]
+  const helmRejectionEffects = effects.filter(({ name }) => name === 'chart-refuses')
+  return {
+    ...upgrade,
+    to: { ...damagePrevention.release, firstInstalledMinor: precedingRelease.firstInstalledMinor ?? null },
+    effects,
+    corrections: [...imageCorrections, ...ruleCorrections, ...damagePrevention.corrections],
+    open: [...damagePrevention.unavoidableEffects, ...helmRejectionEffects],
+  }
+}
+
+/**
+ * Lists the effects that only an intermediate version has: it is an extra patch release, or it lacks some
+ * settings.
+ */
+function listDetourEffects(
+  version: IntermediateVersion,
+  precedingRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const effects: ChangeEffect[] = []
+  if (version.isEtcdPatch) effects.push(createEffect('patch-first'))
+  const droppedPaths = migrateRunningOverrides(precedingRelease.overrides, version.chart.catalog).dropped
+  if (droppedPaths.length > 0) effects.push(createEffect('setting-dropped', droppedPaths))
+  return effects
 }
 
 function applyCorrections(
   release: RenderedRelease,
   corrections: readonly ValueCorrection[],
-  render: (overrides: JsonObject) => RenderedRelease,
+  render: RenderOverrides,
 ): RenderedRelease {
   if (corrections.length === 0) return release
-  return render(corrections.flatMap(({ edits }) => edits).reduce(applyEditToValues, release.overrides))
+  const edits = corrections.flatMap((correction) => correction.edits)
+  return render(edits.reduce(applyEditToValues, release.overrides))
 }
 
-/**
- * Combines the effects of the intermediate upgrades and the final one. Stops at the first upgrade that is not
- * possible.
- * @param invalidPaths new settings that the rules report as errors
- */
-export function sumEffectsOfUpgradePath(
-  from: RenderedRelease,
-  upgrades: readonly IntermediateUpgrade[],
-  to: RenderedRelease,
-  invalidPaths: readonly Path[] = [],
-): readonly ChangeEffect[] {
-  const blockedIndex = upgrades.findIndex(({ open }) => open.length > 0)
-  if (blockedIndex >= 0 && to.helmRejections.length === 0)
-    return sumEffects(upgrades.slice(0, blockedIndex + 1))
-  return sumEffects([...upgrades, analyseUpgrade(upgrades.at(-1)?.to ?? from, to, invalidPaths)])
+/** Lists the corrections of the versions of Kubernetes, vCluster and etcd in an intermediate release. */
+function listImageCorrections(
+  release: RenderedRelease,
+  surroundings: SurroundingReleases,
+): readonly ValueCorrection[] {
+  const { runningRelease, precedingRelease, targetRelease } = surroundings
+  const kubernetesEdit = correctIntermediateKubernetes(precedingRelease, release, targetRelease)
+  return [
+    ...toCorrections(t`Upgrade Kubernetes by one minor version at most`, kubernetesEdit),
+    ...correctPinnedImageTag(runningRelease, release),
+    ...listEtcdCorrections(release, surroundings),
+  ]
 }
 
-const toCorrections = (title: string, edit: Edit | null): readonly ValueCorrection[] =>
-  edit ? [{ title, edits: [edit] }] : []
-
-const imageTagPath = splitDottedPath('controlPlane.statefulSet.image.tag')
-
-/**
- * Splits `v0.33.4-rc.1-fips@sha256:…` into the prefix `v`, the version `0.33.4-rc.1`, its minor version
- * `0.33` and the suffix `-fips`.
- */
-const imageTagPattern = /^(v?)((\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)([^@]*)/
+function toCorrections(title: string, edit: Edit | null): readonly ValueCorrection[] {
+  return edit ? [{ title, edits: [edit] }] : []
+}
 
 /**
  * Moves an image tag that was pinned to the running chart along with each later chart, because the image is
@@ -171,54 +250,46 @@ const imageTagPattern = /^(v?)((\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)([^@]
  * and the plan asks for the new one.
  */
 export function correctPinnedImageTag(
-  running: RenderedRelease,
+  runningRelease: RenderedRelease,
   { overrides, catalog }: RenderedRelease,
 ): readonly ValueCorrection[] {
-  const tag = read.string(overrides, imageTagPath)
-  const [, prefix, version, minor, suffix] = imageTagPattern.exec(tag) ?? []
-  // Within a minor version, an image of another patch release than the running chart's is deliberate.
-  const isLeftBehind =
-    minor === catalog.minor
-      ? version === running.catalog.chartVersion && version !== catalog.chartVersion
-      : minor === running.catalog.minor
-  if (!isLeftBehind) return []
-  const value = `${prefix}${catalog.chartVersion}${suffix}`
-  return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value })
+  const pinnedTag = read.string(overrides, imageTagPath)
+  const { prefix, version, minor, suffix } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
+  if (minor === catalog.minor) {
+    // Within a minor version, an image of another patch release than the running chart's is deliberate.
+    const isPinnedToRunningChart = version === runningRelease.catalog.chartVersion
+    if (!isPinnedToRunningChart || version === catalog.chartVersion) return []
+  } else if (minor !== runningRelease.catalog.minor) {
+    return []
+  }
+  const newTag = `${prefix}${catalog.chartVersion}${suffix}`
+  return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value: newTag })
 }
 
-const correctEtcdTag = (title: string, value: string): readonly ValueCorrection[] =>
-  toCorrections(title, { op: 'set', path: etcdTagPath, value })
-
-const hasEtcdBefore36 = (state: RenderedRelease): boolean => /^v?3\.[0-5]\./.test(readEtcdTag(state))
-
 /**
- * Deployed etcd stays on 3.5 if the new values keep it there. Otherwise, it gets a late 3.5 release right
- * before 3.6. `between` is the release to correct, `before` and `next` are its neighbours on the way to
- * `target`.
+ * Deployed etcd stays on 3.5 if the target values keep it there. Otherwise, it gets a late 3.5 release right
+ * before 3.6.
  */
-function correctEtcdVersion(
-  before: RenderedRelease,
-  between: RenderedRelease,
-  next: RenderedRelease,
-  target: RenderedRelease,
+function listEtcdCorrections(
+  release: RenderedRelease,
+  surroundings: SurroundingReleases,
 ): readonly ValueCorrection[] {
-  if (hasEtcdBefore36(target))
-    return hasEtcdBefore36(before) && !hasEtcdBefore36(between)
-      ? correctEtcdTag(t`Keep etcd 3.5`, readEtcdTagWithDigest(before))
-      : []
-  return hasEtcdBefore36(between) && isEtcdTooOld(between, next)
-    ? correctEtcdTag(
-        t`Upgrade etcd to a late 3.5 release`,
-        readEtcdTag(between).replace(/3\.5\.\d+/, '3.5.25'),
-      )
-    : []
+  const { precedingRelease, followingRelease, targetRelease } = surroundings
+  if (hasEtcdBefore36(targetRelease)) {
+    const wouldMoveTo36 = hasEtcdBefore36(precedingRelease) && !hasEtcdBefore36(release)
+    if (!wouldMoveTo36) return []
+    return toCorrections(t`Keep etcd 3.5`, buildEtcdTagEdit(readEtcdTagWithDigest(precedingRelease)))
+  }
+  const isTooOldForNextUpgrade = hasEtcdBefore36(release) && isEtcdTooOld(release, followingRelease)
+  if (!isTooOldForNextUpgrade) return []
+  const lateTag = readEtcdTag(release).replace(etcd35VersionPattern, lateEtcd35Version)
+  return toCorrections(t`Upgrade etcd to a late 3.5 release`, buildEtcdTagEdit(lateTag))
 }
 
-/**
- * A cache key with everything that the intermediate upgrades read from the new state: equal keys give equal
- * upgrades.
- */
-export const buildIntermediateCacheKey = (to: RenderedRelease): string =>
-  [to.catalog.minor, getReleaseDistro(to), to.topology.store, readKubernetesTag(to), readEtcdTag(to)].join(
-    ' ',
-  )
+function hasEtcdBefore36(release: RenderedRelease): boolean {
+  return etcdBefore36Pattern.test(readEtcdTag(release))
+}
+
+function buildEtcdTagEdit(tag: string): Edit {
+  return { op: 'set', path: etcdTagPath, value: tag }
+}

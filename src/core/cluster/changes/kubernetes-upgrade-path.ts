@@ -8,132 +8,165 @@ import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './r
 import { getReleaseDistro } from './stores.ts'
 import { dependsOnGuessedHostVersion, readKubernetesTag, readKubernetesTagWithDigest } from './versions.ts'
 
-// Kubernetes must be upgraded one minor version at a time. This file plans those steps for the Kubernetes
-// version of a virtual cluster.
-
-const k8sSection = 'controlPlane.distro.k8s'
-
-/** From chart 0.25 on, `image.tag` sets the Kubernetes version. Before, only the setting `version` does. */
-const firstMinorWithImageTag = 25
-
-/** The edit that sets the Kubernetes version of the virtual cluster. */
-export function buildKubernetesVersionEdit(state: RenderedRelease, tag: string): Edit {
-  const distro = getReleaseDistro(state)
-  // The older setting wins if both are set.
-  const usesVersionKey =
-    distro === 'k8s' &&
-    (getChartMinorNumber(state) < firstMinorWithImageTag ||
-      Boolean(readReleaseValue(state, `${k8sSection}.version`)))
-  const key = usesVersionKey ? 'version' : 'image.tag'
-  return { op: 'set', path: splitDottedPath(`controlPlane.distro.${distro}.${key}`), value: tag }
-}
-
-/**
- * Returns the tag that gives `destination` the Kubernetes version of `source`, which has the same
- * distribution. A digest is kept, except for k8s before 0.25: one version then applies to several images.
- */
-export function copyKubernetesTag(source: RenderedRelease, destination: RenderedRelease): string {
-  const hasSeveralImages = [source, destination].some(
-    (state) => getReleaseDistro(state) === 'k8s' && getChartMinorNumber(state) < firstMinorWithImageTag,
-  )
-  return hasSeveralImages ? readKubernetesTag(source) : readKubernetesTagWithDigest(source)
-}
-
-/** The setting that holds the Kubernetes version. It does not depend on the tag. */
-const getVersionPath = (state: RenderedRelease): Edit['path'] => buildKubernetesVersionEdit(state, '').path
-
-const readPinnedVersion = (state: RenderedRelease): unknown =>
-  getAtPath(state.overrides, getVersionPath(state))
-
-/**
- * Whether the new values set, change or remove the Kubernetes version. Otherwise, only the default of the
- * chart changes.
- */
-export const isKubernetesPinChanged = (from: RenderedRelease, to: RenderedRelease): boolean =>
-  readPinnedVersion(from) !== readPinnedVersion(to)
+// Kubernetes must be upgraded one minor version at a time. This file plans those upgrades for the Kubernetes
+// version inside a virtual cluster, and builds the edits of the values that set it.
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
 export interface KubernetesStage {
-  /** The Kubernetes minor version after this upgrade, such as `1.32`. */
+  /** The version after this upgrade, such as `1.32`. */
   readonly minor: string
   readonly edit: Edit
   readonly chart: Catalog
 }
 
+const k8sSection = 'controlPlane.distro.k8s'
+
 /**
- * Returns the edit that gives an intermediate chart the right Kubernetes version: one minor version above the
- * running one if both the target and the chart's default are that far, otherwise the running one. Returns
- * null if the values already have that version, or if it cannot be set there.
+ * From chart 0.25 on, `image.tag` sets the Kubernetes version of the k8s distribution. Before, only the
+ * setting `version` does, for several images at once.
  */
-export function correctIntermediateKubernetes(
-  running: RenderedRelease,
-  intermediate: RenderedRelease,
-  target: RenderedRelease,
-): Edit | null {
-  if (
-    [running, intermediate, target].some((state) => getReleaseDistro(state) !== 'k8s') ||
-    getChartMinorNumber(intermediate) < firstMinorWithImageTag
-  )
-    return null
-  // The running version is a guess.
-  if (dependsOnGuessedHostVersion(running, intermediate)) return null
-  const defaultTag = read.string(intermediate.catalog.defaults, splitDottedPath(`${k8sSection}.image.tag`))
-  const runningMinor = parseMinorNumber(readKubernetesTag(running))
-  const intermediateMinor = parseMinorNumber(readKubernetesTag(intermediate))
-  const targetMinor = parseMinorNumber(readKubernetesTag(target))
-  const defaultMinor = parseMinorNumber(defaultTag)
-  if (!runningMinor || !intermediateMinor || !targetMinor || !defaultMinor) return null
-  const nextMinor = Math.min(targetMinor, defaultMinor) > runningMinor ? runningMinor + 1 : runningMinor
-  if (intermediateMinor === nextMinor) return null
-  const tag =
-    nextMinor === runningMinor
-      ? copyKubernetesTag(running, intermediate)
-      : findShippedImageTag(intermediate.catalog, `1.${nextMinor}`)
-  return tag === null ? null : buildKubernetesVersionEdit(intermediate, tag)
-}
+const firstChartMinorWithImageTag = 25
 
 /**
  * Plans the upgrades from the running Kubernetes version to the target on the new chart. Returns none if no
- * version would be skipped, or if the chart does not ship one of them.
+ * version would be skipped, or if the chart has no image for one of them.
  */
 export function planKubernetesUpgrades(
-  running: RenderedRelease,
-  target: RenderedRelease,
+  runningRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
 ): readonly KubernetesStage[] {
-  const stages = listKubernetesStages(running, target)
-  return stages.length > 1 ? stages : []
+  const upgrades = listMinorUpgrades(runningRelease, targetRelease)
+  return upgrades.length > 1 ? upgrades : []
 }
 
 /**
- * If the values pin a Kubernetes version with which the new chart was not tested, plans the upgrades from it
- * to the chart's default. `render` renders the chart with other overrides.
+ * If the values pin a Kubernetes version with which the chart was not tested, plans the upgrades from it to
+ * the chart's default. `render` renders the same chart with other overrides.
  */
 export function planUpgradesOfUntestedKubernetes(
-  state: RenderedRelease,
+  release: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
-  isTested: (chart: string, kubernetes: string) => boolean,
+  isTested: (chartMinor: string, kubeMinor: string) => boolean,
 ): readonly KubernetesStage[] {
-  const runningMinor = parseMinorNumber(readKubernetesTag(state))
-  if (!runningMinor || isTested(state.catalog.minor, `1.${runningMinor}`)) return []
-  return listKubernetesStages(state, render(unsetAtPath(state.overrides, getVersionPath(state))))
+  const kubeMinorNumber = readKubeMinorNumber(release)
+  if (!kubeMinorNumber || isTested(release.catalog.minor, formatKubeMinor(kubeMinorNumber))) return []
+  const releaseWithDefaultVersion = render(unsetAtPath(release.overrides, getVersionPath(release)))
+  return listMinorUpgrades(release, releaseWithDefaultVersion)
 }
 
-function listKubernetesStages(running: RenderedRelease, target: RenderedRelease): readonly KubernetesStage[] {
-  const [runningMinor, targetMinor] = [running, target].map((state) =>
-    parseMinorNumber(readKubernetesTag(state)),
-  )
-  if (getReleaseDistro(target) !== 'k8s' || getReleaseDistro(running) !== 'k8s') return []
-  if (!runningMinor || !targetMinor || targetMinor <= runningMinor) return []
-  const stages = Array.from({ length: targetMinor - runningMinor }, (_, index) => {
-    const minorNumber = runningMinor + index + 1
-    const minor = `1.${minorNumber}`
-    const tag =
-      minorNumber === targetMinor
-        ? copyKubernetesTag(target, running)
-        : findShippedImageTag(target.catalog, minor)
-    return tag === null
-      ? null
-      : { minor, edit: buildKubernetesVersionEdit(running, tag), chart: target.catalog }
-  })
-  return stages.every((stage) => stage !== null) ? stages : []
+/**
+ * Returns the edit that gives the release of an intermediate chart the right Kubernetes version. Returns null
+ * if it already has that version, or if the version is unknown or cannot be set there.
+ */
+export function correctIntermediateKubernetes(
+  runningRelease: RenderedRelease,
+  intermediateRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
+): Edit | null {
+  const usesK8sThroughout = [runningRelease, intermediateRelease, targetRelease].every(usesK8sDistro)
+  if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
+  if (dependsOnGuessedHostVersion(runningRelease, intermediateRelease)) return null
+
+  const runningKubeMinor = readKubeMinorNumber(runningRelease)
+  const intermediateKubeMinor = readKubeMinorNumber(intermediateRelease)
+  const targetKubeMinor = readKubeMinorNumber(targetRelease)
+  const defaultKubeMinor = readDefaultKubeMinorNumber(intermediateRelease.catalog)
+  if (!runningKubeMinor || !intermediateKubeMinor || !targetKubeMinor || !defaultKubeMinor) return null
+
+  // Kubernetes advances by one minor version, but neither beyond the target nor beyond this chart's default.
+  const shouldAdvance = runningKubeMinor < targetKubeMinor && runningKubeMinor < defaultKubeMinor
+  const wantedKubeMinor = shouldAdvance ? runningKubeMinor + 1 : runningKubeMinor
+  if (intermediateKubeMinor === wantedKubeMinor) return null
+  const tag = shouldAdvance
+    ? findShippedImageTag(intermediateRelease.catalog, formatKubeMinor(wantedKubeMinor))
+    : copyKubernetesTag(runningRelease, intermediateRelease)
+  return tag === null ? null : buildKubernetesVersionEdit(intermediateRelease, tag)
+}
+
+export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string): Edit {
+  return { op: 'set', path: getVersionPath(release), value: tag }
+}
+
+/**
+ * Returns the tag to write into the values of `destination`, so that it gets the Kubernetes version of
+ * `source`. Both have the same distribution. A digest is kept, unless one setting applies to several images.
+ */
+export function copyKubernetesTag(source: RenderedRelease, destination: RenderedRelease): string {
+  const hasSeveralImages = lacksImageTagSetting(source) || lacksImageTagSetting(destination)
+  return hasSeveralImages ? readKubernetesTag(source) : readKubernetesTagWithDigest(source)
+}
+
+/**
+ * Whether the new values set, change or remove the Kubernetes version. Otherwise, only the default of the
+ * chart changes.
+ */
+export function isKubernetesPinChanged(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): boolean {
+  return readPinnedVersion(runningRelease) !== readPinnedVersion(newRelease)
+}
+
+/**
+ * Lists one upgrade for each minor version up to that of the target. Returns none if the target chart has no
+ * image for one of them.
+ */
+function listMinorUpgrades(
+  runningRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
+): readonly KubernetesStage[] {
+  if (!usesK8sDistro(targetRelease) || !usesK8sDistro(runningRelease)) return []
+  const runningKubeMinor = readKubeMinorNumber(runningRelease)
+  const targetKubeMinor = readKubeMinorNumber(targetRelease)
+  if (!runningKubeMinor || !targetKubeMinor) return []
+  const upgrades: KubernetesStage[] = []
+  for (let minorNumber = runningKubeMinor + 1; minorNumber <= targetKubeMinor; minorNumber++) {
+    const kubeMinor = formatKubeMinor(minorNumber)
+    // Each edit applies to the running values, so the last one carries the target's tag over to those.
+    const isLastUpgrade = minorNumber === targetKubeMinor
+    const tag = isLastUpgrade
+      ? copyKubernetesTag(targetRelease, runningRelease)
+      : findShippedImageTag(targetRelease.catalog, kubeMinor)
+    if (tag === null) return []
+    upgrades.push({
+      minor: kubeMinor,
+      edit: buildKubernetesVersionEdit(runningRelease, tag),
+      chart: targetRelease.catalog,
+    })
+  }
+  return upgrades
+}
+
+/** Returns the path of the setting that decides the Kubernetes version. */
+function getVersionPath(release: RenderedRelease): Edit['path'] {
+  // If both `version` and `image.tag` are set, `version` wins.
+  const hasVersionSetting =
+    usesK8sDistro(release) && Boolean(readReleaseValue(release, `${k8sSection}.version`))
+  const key = hasVersionSetting || lacksImageTagSetting(release) ? 'version' : 'image.tag'
+  return splitDottedPath(`controlPlane.distro.${getReleaseDistro(release)}.${key}`)
+}
+
+function readPinnedVersion(release: RenderedRelease): unknown {
+  return getAtPath(release.overrides, getVersionPath(release))
+}
+
+function usesK8sDistro(release: RenderedRelease): boolean {
+  return getReleaseDistro(release) === 'k8s'
+}
+
+function lacksImageTagSetting(release: RenderedRelease): boolean {
+  return usesK8sDistro(release) && getChartMinorNumber(release) < firstChartMinorWithImageTag
+}
+
+/** Returns 32 for Kubernetes `v1.32.1`. */
+function readKubeMinorNumber(release: RenderedRelease): number | null {
+  return parseMinorNumber(readKubernetesTag(release))
+}
+
+function readDefaultKubeMinorNumber({ defaults }: Catalog): number | null {
+  return parseMinorNumber(read.string(defaults, splitDottedPath(`${k8sSection}.image.tag`)))
+}
+
+function formatKubeMinor(minorNumber: number): string {
+  return `1.${minorNumber}`
 }

@@ -3,38 +3,62 @@ import type { ImportedRelease } from '../../exchange/import/index.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { buildDefaultInstaller } from '../assumptions/assume.ts'
 
-/**
- * What was read about a release: its values, exact chart version and installer. Optional are the text of its
- * `file`, the key under which a `wrapper` chart nests the values, and whether the installer has inputs that
- * we cannot see.
- */
-type ReleaseSource = Pick<ImportedRelease, 'values' | 'exactChartVersion' | 'installer'> &
+// Builds `config.cluster.previous`, the description of the virtual cluster that is already running, from what
+// was read out of the user's text or files.
+
+/** The fields of an imported release that this file needs. */
+type ImportedFields = Pick<ImportedRelease, 'values' | 'exactChartVersion' | 'installer'> &
   Partial<Pick<ImportedRelease, 'file' | 'wrapperKey' | 'hasUnknownInputs'>>
 
+type Writable<T> = { -readonly [Key in keyof T]: T[Key] }
+
 /**
- * Converts a release that was read from the user's text or files to `config.cluster.previous`, the
- * description of the virtual cluster that is already running. `release` and `tool` apply if the text does not
- * name the installer.
+ * Describes an imported release as the running one. The last two parameters fill in what the import does not
+ * say about the installer.
+ * @param chartMinor the minor version of the running chart, such as `0.35`
  */
 export function buildPreviousRelease(
-  { values, exactChartVersion, installer, wrapperKey, hasUnknownInputs, file = null }: ReleaseSource,
-  chart: string,
-  release: Release,
-  tool: InstallerId = 'helm',
+  imported: ImportedFields,
+  chartMinor: string,
+  nameAndNamespace: Release,
+  fallbackInstallerId: InstallerId = 'helm',
 ): RunningReleaseState & { readonly installer: InstallerDetails } {
-  // Links and drafts cannot store these two fields, so they are dropped.
-  const { isProtected: _, tracksDigest: __, ...importedInstaller } = installer ?? { tool }
+  const { values, exactChartVersion, file: fileText = null } = imported
+  const runningRelease: Writable<RunningReleaseState> = { chart: chartMinor, values }
+  // An exact version such as `0.35.3` counts only if it belongs to the minor version.
+  if (exactChartVersion?.startsWith(`${chartMinor}.`)) runningRelease.version = exactChartVersion
+  if (fileText !== null) runningRelease.file = fileText
   return {
-    chart,
-    values,
-    // The exact version, such as `0.35.3`, counts only if it belongs to the minor version `chart`.
-    ...(exactChartVersion?.startsWith(`${chart}.`) && { version: exactChartVersion }),
-    ...(file !== null && { file }),
-    installer: {
-      ...buildDefaultInstaller(importedInstaller.tool, release),
-      ...importedInstaller,
-      ...(wrapperKey !== undefined && { wrapper: wrapperKey }),
-      ...(hasUnknownInputs && { areInputsKnown: false }),
-    },
+    ...runningRelease,
+    installer: buildInstallerDetails(imported, nameAndNamespace, fallbackInstallerId),
   }
+}
+
+/**
+ * Returns the installer, such as Flux, with the name and namespace of its own object and what else the import
+ * knows about it.
+ */
+function buildInstallerDetails(
+  imported: ImportedFields,
+  nameAndNamespace: Release,
+  fallbackInstallerId: InstallerId,
+): InstallerDetails {
+  const importedInstaller = imported.installer
+    ? omitUnstorableFields(imported.installer)
+    : { tool: fallbackInstallerId }
+  const details: Writable<InstallerDetails> = {
+    ...buildDefaultInstaller(importedInstaller.tool, nameAndNamespace),
+    ...importedInstaller,
+  }
+  // If vCluster is a dependency of a wrapper chart, its values are nested under this key.
+  if (imported.wrapperKey !== undefined) details.wrapper = imported.wrapperKey
+  // Helm may get more values than we have read, for example from a Helmfile.
+  if (imported.hasUnknownInputs) details.areInputsKnown = false
+  return details
+}
+
+/** The config is stored in shared links and saved drafts, whose format has no place for these two fields. */
+function omitUnstorableFields(installer: NonNullable<ImportedRelease['installer']>) {
+  const { isProtected: _isProtected, tracksDigest: _tracksDigest, ...storableFields } = installer
+  return storableFields
 }

@@ -1,6 +1,6 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { findImmutableServiceChanges, type ServiceField } from './compare-manifests.ts'
+import { findImmutableServiceChanges, type ServiceField } from './immutable-fields.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
@@ -8,47 +8,68 @@ import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 // Lists the effects of changing the control plane's Service in a running virtual cluster.
 
 const serviceSection = 'controlPlane.service'
-const readServiceType = (service: JsonObject): string => read.string(service, splitDottedPath('spec.type'))
 
-const effectPerImmutableField: Readonly<Record<ServiceField, EffectName>> = {
+/** In the ID of an effect, `-fixed` means that the field is immutable. */
+const effectByImmutableField: Readonly<Record<ServiceField, EffectName>> = {
   clusterIP: 'cluster-ip-fixed',
   loadBalancerClass: 'load-balancer-class-fixed',
   ipFamilies: 'field-fixed',
 }
 
-/** Changes to the Service of the release that the Kubernetes API rejects. */
-export const listRejectedServiceChanges = (
-  before: JsonObject | null,
-  after: JsonObject | null,
-): readonly ChangeEffect[] =>
-  before && after
-    ? findImmutableServiceChanges(before, after).map((key) =>
-        createEffect(effectPerImmutableField[key], [splitDottedPath(`${serviceSection}.spec.${key}`)]),
-      )
-    : []
+/** Lists the changes to the Service that the Kubernetes API rejects. */
+export function listRejectedServiceChanges(
+  oldService: JsonObject | null,
+  newService: JsonObject | null,
+): readonly ChangeEffect[] {
+  if (!oldService || !newService) return []
+  return findImmutableServiceChanges(oldService, newService).map((field) =>
+    createEffect(effectByImmutableField[field], [getSpecSettingPath(field)]),
+  )
+}
 
 /**
- * Warns if the Service is removed, redirected, or loses its address. It owns all synced objects, so
- * Kubernetes deletes them with it (pkg/util/translate of loft-sh/vcluster).
+ * Warns if the Service is removed, points elsewhere, loses its load balancer, or does not get the cluster IP
+ * that the user expects.
  */
 export function listServiceChangeEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const [before, after] = [findReleaseObjects(from).service, findReleaseObjects(to).service]
-  if (!before) return []
-  if (!after) return [createEffect('service-removed', [splitDottedPath(`${serviceSection}.enabled`)])]
-  const [oldType, newType] = [readServiceType(before), readServiceType(after)]
-  const typePath: Path = splitDottedPath(`${serviceSection}.spec.type`)
-  if (newType === 'ExternalName')
-    return oldType === newType ? [] : [createEffect('service-redirected', [typePath])]
-  const oldAddress = read.string(before, splitDottedPath('spec.clusterIP'))
-  const newAddress = read.string(after, splitDottedPath('spec.clusterIP'))
+  const oldService = findReleaseObjects(oldRelease).service
+  const newService = findReleaseObjects(newRelease).service
+  if (!oldService) return []
+  // The Service owns all synced objects, so Kubernetes deletes them with it (pkg/util/translate of
+  // loft-sh/vcluster).
+  if (!newService) return [createEffect('service-removed', [splitDottedPath(`${serviceSection}.enabled`)])]
+
+  const oldType = readSpecField(oldService, 'type')
+  const newType = readSpecField(newService, 'type')
+  if (newType === 'ExternalName') {
+    return oldType === newType ? [] : [createEffect('service-redirected', [getSpecSettingPath('type')])]
+  }
   const effects: ChangeEffect[] = []
-  if (oldType === 'LoadBalancer' && newType !== oldType)
-    effects.push(createEffect('address-lost', [typePath]))
-  // An update without an address keeps the current one, so a headless Service stays headless.
-  if (oldAddress === 'None' && newAddress === '' && findImmutableServiceChanges(before, after).length === 0)
-    effects.push(createEffect('headless-kept', [splitDottedPath(`${serviceSection}.spec.clusterIP`)]))
+  const losesLoadBalancer = oldType === 'LoadBalancer' && newType !== 'LoadBalancer'
+  if (losesLoadBalancer) effects.push(createEffect('address-lost', [getSpecSettingPath('type')]))
+  if (staysHeadlessSilently(oldService, newService))
+    effects.push(createEffect('headless-kept', [getSpecSettingPath('clusterIP')]))
   return effects
+}
+
+/** An update without a cluster IP keeps the current one, so removing `clusterIP: None` has no effect. */
+function staysHeadlessSilently(oldService: JsonObject, newService: JsonObject): boolean {
+  const isHeadlessSettingRemoved =
+    readSpecField(oldService, 'clusterIP') === 'None' && readSpecField(newService, 'clusterIP') === ''
+  if (!isHeadlessSettingRemoved) return false
+  // A rejected update is reported by `listRejectedServiceChanges` instead.
+  const isUpdateAccepted = findImmutableServiceChanges(oldService, newService).length === 0
+  return isUpdateAccepted
+}
+
+function readSpecField(service: JsonObject, field: string): string {
+  return read.string(service, ['spec', field])
+}
+
+/** Returns the path in the values that sets a field of the Service's spec. */
+function getSpecSettingPath(field: string): Path {
+  return splitDottedPath(`${serviceSection}.spec.${field}`)
 }

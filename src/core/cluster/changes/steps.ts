@@ -1,20 +1,22 @@
 /**
  * The IDs of all steps that the user may have to take when changing a running virtual cluster, in the order
- * in which they are taken. Each effect of a change names the steps that it requires. Those up to
- * `set-fsgroup` correct the new values.
+ * in which they are taken. Each effect of a change names the steps that it requires.
  */
 export const stepNames = [
+  // Correct the new values. A `keep-…` step goes back to the value or version that is running.
   'fix-values',
   'one-replica',
   'keep-value',
   'keep-kubernetes',
   'keep-etcd',
   'set-fsgroup',
+
+  // Prepare the upgrade.
   'check-zones',
   'check-data-node',
   'one-minor-at-a-time',
-  'convert-before-033',
-  'newest-etcd-35-first',
+  'convert-before-033', // Convert k3s to k8s with chart 0.32.
+  'newest-etcd-35-first', // Install the latest etcd 3.5 before 3.6.
   'choose-the-time',
   'snapshot',
   'snapshot-etcd',
@@ -25,14 +27,19 @@ export const stepNames = [
   'orphan-statefulset',
   'orphan-service',
   'stop-first',
+
+  // Upgrade, and recover if that fails.
   'upgrade',
   'finish-or-roll-back',
   'roll-back',
+
+  // Check the result, and clean up.
   'check-nodes',
-  'check-copied',
-  'drop-flag',
+  'check-copied', // Check that embedded etcd has copied the data of deployed etcd.
+  'drop-flag', // Remove `migrateFromDeployedEtcd` after that copy.
   'delete-old-claims',
   'recreate-tenant-pods',
   'delete-copies',
 ] as const
+
 export type StepName = (typeof stepNames)[number]
