@@ -1,5 +1,4 @@
 import type { JsonObject } from '../../text/json.ts'
-import { groupItems } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { rules } from '../rules/index.ts'
@@ -12,173 +11,215 @@ import type { Finding, Rule } from './rule.ts'
 
 type Findings = readonly Finding[]
 
+/** The settings and form fields that some findings are about. */
+interface LocationIndex {
+  readonly paths: PathSet
+  readonly configFields: ReadonlySet<string>
+}
+
 const unknownKeyRuleId: RuleId = 'value-key-unknown'
-const chartRejectsValueRuleId: RuleId = 'value-refused'
-const startupRejectsRuleId: RuleId = 'start-refused'
+const chartSchemaRuleId: RuleId = 'value-refused'
+const startupErrorRuleId: RuleId = 'start-refused'
 const kubernetesSchemaRuleId: RuleId = 'kubernetes-rejects'
-const multipleEnabledRuleIds: Readonly<Record<NonNullable<Rule['skipIfAmbiguous']>, RuleId>> = {
+
+/** The rules that check the rendered objects as the API server would. */
+const apiServerRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({ id }) => id))
+
+/** The rules that report that several backing stores or distributions are enabled at once. */
+const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['skipIfAmbiguous']>, RuleId>> = {
   store: 'store-multiple',
   distro: 'distro-multiple',
 }
 
-const rulesById: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, rule]))
+/** The rules of a team are not in this map. */
+const builtInRulesById: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, rule]))
+
+/** The order matters, because a finding that one step drops cannot hide others in a later step. */
+const dropSteps = [
+  dropUnknownKeyAndChartSchemaDuplicates,
+  dropFindingsHiddenAtSameSetting,
+  dropExplainedStartupErrors,
+  dropExplainedApiServerErrors,
+  dropAmbiguousFindings,
+  dropFindingsHiddenEverywhere,
+  dropKubernetesSchemaDuplicates,
+  dropWarningsBesideErrors,
+]
 
 /**
- * Returns how a finding's rule relates to others. It `replaces` the findings of some rules at the same
- * setting, `hides` those of others everywhere, and reports only if the user set one of the settings in
- * `onlyIfSetByUser`. A team's rule has none of these fields.
+ * Removes the findings that others make redundant, and those about defaults that the user has not touched.
  */
-const getPrecedence = ({
-  rule,
-}: Finding): Pick<Rule, 'onlyIfSetByUser' | 'hidesAllFindingsOf' | 'hidesSameSettingFindingsOf'> =>
-  rulesById.get(rule) ?? {}
-
-/**
- * Indexes the settings and form fields that findings are about. A long file may have thousands of findings,
- * so they are never compared in pairs.
- */
-function indexLocations(findings: Findings) {
-  const paths = new PathSet(findings.flatMap((finding) => finding.paths))
-  const fields = new Set(findings.flatMap(({ configField }) => configField ?? []))
-  return {
-    /** Checks whether another finding is about one of these settings, or a setting inside one. */
-    cover: (other: Finding): boolean => other.paths.some((path) => paths.covers(path)),
-    /** Like `cover`, but a section around one of the settings or the same form field counts too. */
-    touch: (other: Finding): boolean =>
-      (other.configField !== undefined && fields.has(other.configField)) ||
-      other.paths.some((path) => paths.overlaps(path)),
+export function removeRedundantFindings(findings: Findings, overrides: JsonObject): Findings {
+  let remainingFindings = findings
+  for (const dropFindings of dropSteps) {
+    remainingFindings = dropFindings(remainingFindings)
   }
+  return remainingFindings.filter((finding) => !isAboutUntouchedDefault(finding, overrides))
 }
 
-const isError = ({ severity }: Finding): boolean => severity === 'error'
+/** Some rules stay silent until the user sets one of the settings that the rule lists. */
+function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boolean {
+  const triggerPaths = builtInRulesById.get(finding.rule)?.onlyIfSetByUser
+  if (!triggerPaths) return false
+  return triggerPaths.every((path) => getAtPath(overrides, path) === undefined)
+}
 
 /**
- * Drops findings about the value of an unknown key, and schema errors about a value that a more specific rule
- * explains.
+ * Drops an error of the chart's schema if another error is about that value, and drops findings about the
+ * value of an unknown key. Both happen in one step, so that each sees all findings.
  */
-function dropRejectedKeyDuplicates(findings: Findings): Findings {
+function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
-  const explainedErrors = indexLocations(
-    findings.filter((finding) => isError(finding) && finding.rule !== chartRejectsValueRuleId),
+  const specificErrors = indexLocations(
+    findings.filter((finding) => isError(finding) && finding.rule !== chartSchemaRuleId),
   )
   return findings.filter((finding) => {
-    if (finding.rule === chartRejectsValueRuleId) return !explainedErrors.cover(finding)
-    const isAboutKey =
-      finding.rule === unknownKeyRuleId ||
-      getPrecedence(finding).hidesSameSettingFindingsOf?.includes(unknownKeyRuleId)
-    return isAboutKey === true || !unknownKeys.cover(finding)
+    if (finding.rule === chartSchemaRuleId) return !liesWithinLocations(finding, specificErrors)
+    if (explainsUnknownKey(finding)) return true
+    return !liesWithinLocations(finding, unknownKeys)
   })
 }
 
-/** Drops findings that another rule replaces. */
-function dropReplacedFindings(findings: Findings): Findings {
-  const pairs = findings.flatMap((replacement) =>
-    (getPrecedence(replacement).hidesSameSettingFindingsOf ?? []).map((id) => ({ id, replacement })),
+function explainsUnknownKey(finding: Finding): boolean {
+  return (
+    finding.rule === unknownKeyRuleId || listRuleIdsHiddenAtSameSetting(finding).includes(unknownKeyRuleId)
   )
-  const replacementLocations = new Map(
-    [...groupItems(pairs, ({ id }) => id)].map(([id, replacements]) => [
-      id,
-      indexLocations(replacements.map(({ replacement }) => replacement)),
-    ]),
-  )
+}
+
+/**
+ * Drops a finding if another one is about the same setting, and its rule declares that it explains the
+ * mistake better.
+ */
+function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
+  const hiddenLocationsByRuleId = indexHiddenLocations(findings)
   return findings.filter((finding) => {
-    const locations = replacementLocations.get(finding.rule)
-    if (!locations) return true
-    // A better finding about one setting in an unknown section does not explain the section's other settings.
-    if (finding.rule === unknownKeyRuleId) return !locations.cover(finding)
-    // A finding without a path is dropped too, because the chart does not always say which setting it
-    // rejects.
-    return finding.paths.length > 0 && !locations.touch(finding)
+    const hiddenLocations = hiddenLocationsByRuleId.get(finding.rule)
+    if (!hiddenLocations) return true
+    // If the section `a` is unknown, a better finding about `a.b` does not hide that: `a.c` is unknown too.
+    if (finding.rule === unknownKeyRuleId) return !liesWithinLocations(finding, hiddenLocations)
+    // The chart does not always say which setting it rejects, so a finding without a path is dropped too.
+    if (finding.paths.length === 0) return false
+    return !overlapsLocations(finding, hiddenLocations)
   })
 }
 
-type FindingPredicate = (finding: Finding) => boolean
-
-/** Creates a step that drops a general finding wherever a better one is about the same setting. */
-const createPreferenceStep =
-  (isBetter: FindingPredicate, isGeneral: FindingPredicate) =>
-  (findings: Findings): Findings => {
-    const betterLocations = indexLocations(findings.filter(isBetter))
-    return findings.filter((finding) => !isGeneral(finding) || !betterLocations.touch(finding))
+/** Indexes, for each rule, the locations at which the findings of other rules hide it. */
+function indexHiddenLocations(findings: Findings): ReadonlyMap<string, LocationIndex> {
+  const betterFindingsByRuleId = new Map<string, Finding[]>()
+  for (const finding of findings) {
+    for (const hiddenRuleId of listRuleIdsHiddenAtSameSetting(finding)) {
+      const betterFindings = betterFindingsByRuleId.get(hiddenRuleId) ?? []
+      betterFindings.push(finding)
+      betterFindingsByRuleId.set(hiddenRuleId, betterFindings)
+    }
   }
-
-/** Drops a generic startup error if a specific rule reports an error for the same setting. */
-const dropGenericStartupErrors = createPreferenceStep(
-  (finding) =>
-    isError(finding) && finding.rule !== startupRejectsRuleId && finding.rule !== kubernetesSchemaRuleId,
-  ({ rule }) => rule === startupRejectsRuleId,
-)
-
-/** Rules that check the rendered objects. */
-const objectRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({ id }) => id))
-
-/** Drops an error of the API server if a rule explains it. */
-const dropGenericApiErrors = createPreferenceStep(
-  (finding) => isError(finding) && !objectRuleIds.has(finding.rule),
-  ({ rule }) => objectRuleIds.has(rule),
-)
-
-/** With several stores or distributions enabled, drops findings that depend on which one is used. */
-function dropAmbiguousFindings(findings: Findings): Findings {
-  const ids = new Set(findings.map(({ rule }) => rule))
-  return findings.filter(
-    ({ skipIfAmbiguous }) =>
-      skipIfAmbiguous === undefined || !ids.has(multipleEnabledRuleIds[skipIfAmbiguous]),
-  )
+  const locationsByRuleId = new Map<string, LocationIndex>()
+  for (const [hiddenRuleId, betterFindings] of betterFindingsByRuleId) {
+    locationsByRuleId.set(hiddenRuleId, indexLocations(betterFindings))
+  }
+  return locationsByRuleId
 }
 
-/** Drops findings that another rule hides. */
-function dropHiddenFindings(findings: Findings): Findings {
+function listRuleIdsHiddenAtSameSetting(finding: Finding): readonly RuleId[] {
+  return builtInRulesById.get(finding.rule)?.hidesSameSettingFindingsOf ?? []
+}
+
+function dropExplainedStartupErrors(findings: Findings): Findings {
+  return preferBetterFindings(findings, {
+    isBetter: (finding) =>
+      isError(finding) && finding.rule !== startupErrorRuleId && finding.rule !== kubernetesSchemaRuleId,
+    isWorse: (finding) => finding.rule === startupErrorRuleId,
+  })
+}
+
+function dropExplainedApiServerErrors(findings: Findings): Findings {
+  return preferBetterFindings(findings, {
+    isBetter: (finding) => isError(finding) && !apiServerRuleIds.has(finding.rule),
+    isWorse: (finding) => apiServerRuleIds.has(finding.rule),
+  })
+}
+
+/** With several stores or distributions enabled, drops the findings that depend on which one is used. */
+function dropAmbiguousFindings(findings: Findings): Findings {
+  const reportedRuleIds = new Set(findings.map(({ rule }) => rule))
+  return findings.filter((finding) => {
+    if (finding.skipIfAmbiguous === undefined) return true
+    const isAmbiguous = reportedRuleIds.has(ambiguityRuleIds[finding.skipIfAmbiguous])
+    return !isAmbiguous
+  })
+}
+
+/** Drops all findings of the rules that another reported rule hides, whichever settings they are about. */
+function dropFindingsHiddenEverywhere(findings: Findings): Findings {
   const hiddenRuleIds = new Set<string>(
-    findings.flatMap((finding) => getPrecedence(finding).hidesAllFindingsOf ?? []),
+    findings.flatMap(({ rule }) => builtInRulesById.get(rule)?.hidesAllFindingsOf ?? []),
   )
   return findings.filter(({ rule }) => !hiddenRuleIds.has(rule))
 }
 
-const formatMainPath = ({ paths }: Finding): string => formatPath(paths[0] ?? [])
-
 /**
- * Drops a Kubernetes schema error if a rule reports the same field. For a warning, only its first path
- * counts.
+ * Drops an error of the Kubernetes schema if another rule reports the same field. Of a warning, only the
+ * first path counts.
  */
-function dropSchemaDuplicates(findings: Findings): Findings {
-  const others = findings.filter(({ rule }) => rule !== kubernetesSchemaRuleId)
-  const errors = indexLocations(others.filter(isError))
-  const warnedPaths = new Set(others.filter(({ severity }) => severity === 'warning').map(formatMainPath))
+function dropKubernetesSchemaDuplicates(findings: Findings): Findings {
+  const otherFindings = findings.filter(({ rule }) => rule !== kubernetesSchemaRuleId)
+  const errorLocations = indexLocations(otherFindings.filter(isError))
+  const warnings = otherFindings.filter(({ severity }) => severity === 'warning')
+  const warningPaths = new Set(warnings.map(formatFirstPath))
   return findings.filter((finding) => {
     if (finding.rule !== kubernetesSchemaRuleId) return true
-    const isReportedByOtherRule = errors.touch(finding) || warnedPaths.has(formatMainPath(finding))
+    const isReportedByOtherRule =
+      overlapsLocations(finding, errorLocations) || warningPaths.has(formatFirstPath(finding))
     return !isReportedByOtherRule
   })
 }
 
 /**
- * Drops warnings and notes about a field that has an error, even if the error only forbids changing it on a
- * running virtual cluster.
+ * Drops warnings and notes about a setting that has an error. Every error counts, including one that only
+ * forbids a change on a running virtual cluster.
  */
-const dropWarningsBesideErrors = createPreferenceStep(isError, (finding) => !isError(finding))
+function dropWarningsBesideErrors(findings: Findings): Findings {
+  return preferBetterFindings(findings, { isBetter: isError, isWorse: (finding) => !isError(finding) })
+}
 
-/** The order matters: each step relies on those before it. */
-const steps = [
-  dropRejectedKeyDuplicates,
-  dropReplacedFindings,
-  dropGenericStartupErrors,
-  dropGenericApiErrors,
-  dropAmbiguousFindings,
-  dropHiddenFindings,
-  dropSchemaDuplicates,
-  dropWarningsBesideErrors,
-]
+/** Drops each worse finding that is about the same setting as a better one. */
+function preferBetterFindings(
+  findings: Findings,
+  { isBetter, isWorse }: Record<'isBetter' | 'isWorse', (finding: Finding) => boolean>,
+): Findings {
+  const betterLocations = indexLocations(findings.filter(isBetter))
+  const isRedundant = (finding: Finding): boolean =>
+    isWorse(finding) && overlapsLocations(finding, betterLocations)
+  return findings.filter((finding) => !isRedundant(finding))
+}
 
 /**
- * Removes findings that others make redundant, and explanations of defaults until the user changes a related
- * setting.
+ * A long file may have thousands of findings, so they are looked up in an index and never compared in pairs.
  */
-export const removeRedundantFindings = (findings: Findings, allOverrides: JsonObject): Findings =>
-  steps
-    .reduce((remainingFindings, step) => step(remainingFindings), findings)
-    .filter(
-      (finding) =>
-        getPrecedence(finding).onlyIfSetByUser?.some((path) => getAtPath(allOverrides, path) !== undefined) ??
-        true,
-    )
+function indexLocations(findings: Findings): LocationIndex {
+  const configFields = findings.map(({ configField }) => configField).filter((field) => field !== undefined)
+  return { paths: new PathSet(findings.flatMap(({ paths }) => paths)), configFields: new Set(configFields) }
+}
+
+/** If the index has `a.b`, this holds for a finding about `a.b` or `a.b.c`, but not for one about `a`. */
+function liesWithinLocations(finding: Finding, locations: LocationIndex): boolean {
+  return finding.paths.some((path) => locations.paths.covers(path))
+}
+
+/**
+ * If the index has `a.b`, this holds for a finding about `a`, `a.b` or `a.b.c`. The same form field counts
+ * too.
+ */
+function overlapsLocations(finding: Finding, locations: LocationIndex): boolean {
+  const hasSameFormField =
+    finding.configField !== undefined && locations.configFields.has(finding.configField)
+  return hasSameFormField || finding.paths.some((path) => locations.paths.overlaps(path))
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error'
+}
+
+function formatFirstPath({ paths }: Finding): string {
+  return formatPath(paths[0] ?? [])
+}

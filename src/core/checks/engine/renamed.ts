@@ -14,16 +14,16 @@ interface Successor {
   readonly scope: Path
 }
 
-const mergeIntoLicenceRule = (path: string): Successor => ({
+const createLicenceSuccessor = (path: string): Successor => ({
   id: 'image-pro-no-licence',
   scope: splitDottedPath(path),
 })
 
 const successorsByOldId: Readonly<Record<string, Successor>> = {
-  'coredns-embedded-licence': mergeIntoLicenceRule('controlPlane.coredns.embedded'),
-  'db-licence': mergeIntoLicenceRule('controlPlane.backingStore.database.external'),
-  'embedded-licence': mergeIntoLicenceRule('controlPlane.backingStore.etcd.embedded'),
-  'private-nodes-licence': mergeIntoLicenceRule('privateNodes'),
+  'coredns-embedded-licence': createLicenceSuccessor('controlPlane.coredns.embedded'),
+  'db-licence': createLicenceSuccessor('controlPlane.backingStore.database.external'),
+  'embedded-licence': createLicenceSuccessor('controlPlane.backingStore.etcd.embedded'),
+  'private-nodes-licence': createLicenceSuccessor('privateNodes'),
   'store-migrate-flag-missing': { id: 'store-change-empty', scope: [] },
 }
 
@@ -33,12 +33,18 @@ const findSuccessor = (id: string): Successor | undefined =>
 /** Maps an old rule ID to the current one. Other IDs are returned unchanged. */
 export const resolveRuleId = (id: string): string => findSuccessor(id)?.id ?? id
 
-/** Checks whether muting a rule hides a finding. An old ID hides only what its rule reported. */
+/**
+ * Checks whether a finding is accepted if the user has accepted the rule with this ID. An old ID covers only
+ * the findings in the section that the old rule checked.
+ */
 export function doesRuleIdMatchFinding(
   id: string,
   { rule, paths }: Pick<Finding, 'rule' | 'paths'>,
 ): boolean {
   if (rule === id) return true
   const successor = findSuccessor(id)
-  return successor?.id === rule && isPathPrefix(successor.scope, paths[0] ?? [])
+  if (successor?.id !== rule) return false
+  // The first path is the setting that the finding is mainly about.
+  const [mainPath = []] = paths
+  return isPathPrefix(successor.scope, mainPath)
 }

@@ -1,4 +1,8 @@
-/** The ids of all rules. Links, drafts and CI pipelines refer to rules by them, so an id must not change. */
+/**
+ * The IDs of all rules. An ID must never change, even a cryptic one, because shared links, configurations
+ * saved in the browser and CI pipelines refer to it. In them, `cp` stands for control plane, `pss` for Pod
+ * Security Standards, and `vct` for volume claim templates.
+ */
 export const ruleIds = [
   'accessmodes-invalid',
   'accessmodes-multiple',

@@ -1,186 +1,139 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEditToValues } from '../../apply.ts'
-import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
-import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.ts'
-import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
-import { listChangeEffects } from '../../cluster/changes/effects.ts'
-import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
-import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import type { Edit } from '../../config.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { isSameJson } from '../../text/values/tree.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { rules } from '../rules/index.ts'
 import { runningClusterRuleIds } from '../rules/release/running-cluster.ts'
-import { removeSchemaViolations } from './schema-valid-edits.ts'
+import { createUpgradeSimulator, type SimulateUpgrade, type UpgradeOutcome } from './simulate-upgrade.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
-// simulates the upgrade that each fix would cause, and downgrades or removes risky fixes.
+// simulates the upgrade that each fix would cause, and removes a risky fix or makes the user confirm it.
+
+interface FixWithOutcome {
+  readonly fix: Fix
+  readonly outcome: UpgradeOutcome
+}
+
+const ruleIdsWithoutSimulation = new Set(rules.filter((rule) => rule.skipsFixSimulation).map(({ id }) => id))
 
 /**
- * `manual`: Kubernetes rejects the change, but it can be made by hand. `harmful`: it would lose data or stop
- * the virtual cluster.
- */
-type Outcome = 'fine' | 'manual' | 'harmful' | 'unknown'
-
-const unsimulatedRuleIds = new Set(
-  rules.filter(({ skipsFixSimulation }) => skipsFixSimulation).map(({ id }) => id),
-)
-
-/**
- * Adapts fixes to a virtual cluster that is already installed. Fixes that Kubernetes would reject there must
- * be confirmed, and fixes that would break it are removed. If it is unknown whether one is installed, only
- * `safe` fixes are examined.
+ * Adapts fixes to a virtual cluster that is or may be running. A fix that Kubernetes would reject there must
+ * be confirmed, and one that would break the virtual cluster is removed.
  */
 export function adaptFixesToRunningCluster(
   findings: readonly Finding[],
   context: RuleContext,
 ): readonly Finding[] {
-  const isRunning = context.runningCluster !== null || context.release.isUpgrade
-  const needsClassifying = ({ kind }: Fix): boolean => isRunning || kind === 'safe'
-  const simulatedFindings = findings.filter(({ rule }) => !unsimulatedRuleIds.has(rule))
-  if (
-    !simulatedFindings.some(
-      ({ fix, alternatives = [] }) => fix && [fix, ...alternatives].some(needsClassifying),
-    )
+  const simulatedFindings = findings.filter(({ rule }) => !ruleIdsWithoutSimulation.has(rule))
+  const hasFixToSimulate = simulatedFindings.some((finding) =>
+    listFixes(finding).some((fix) => needsSimulation(fix, context)),
   )
-    return findings
-  const classifyEdits = createEditClassifier(context)
-  if (!classifyEdits) return findings
-  const ruleIds = new Set(simulatedFindings.map(({ rule }) => rule))
-  // The fixes of one rule are usually harmless together. Trying them all at once takes one render instead of
-  // many.
-  const harmlessRuleIds = new Set(
-    [...ruleIds].filter((rule) => {
-      const ruleFindings = findings.filter(
-        (finding) => finding.rule === rule && finding.fix && needsClassifying(finding.fix),
-      )
-      return (
-        ruleFindings.length > 1 &&
-        classifyEdits(ruleFindings.flatMap(({ fix }) => fix?.patch.edits ?? [])) === 'fine'
-      )
-    }),
-  )
-  return findings.map((finding) => {
-    const { rule, fix, alternatives = [] } = finding
-    // Helm rejects unknown keys, so such a file was never installed. Moving the key only makes the value take
-    // effect.
-    const onlyMovesUnknownKey = !isRunning && rule === 'value-key-unknown'
-    if (!ruleIds.has(rule) || runningClusterRuleIds.has(rule) || onlyMovesUnknownKey || !fix) return finding
-    const classifiedFixes = [fix, ...alternatives].map((offeredFix) => {
-      const isHarmless = !needsClassifying(offeredFix) || (offeredFix === fix && harmlessRuleIds.has(rule))
-      return { fix: offeredFix, outcome: isHarmless ? 'fine' : classifyEdits(offeredFix.patch.edits ?? []) }
-    })
-    return applyOutcomes(finding, classifiedFixes, context)
-  })
-}
+  if (!hasFixToSimulate) return findings
+  const simulateUpgrade = createUpgradeSimulator(context)
+  const isNewInstallation = simulateUpgrade === null
+  if (isNewInstallation) return findings
 
-interface ClassifiedFix {
-  readonly fix: Fix
-  readonly outcome: Outcome
-}
-
-function applyOutcomes(
-  finding: Finding,
-  classifiedFixes: readonly ClassifiedFix[],
-  { runningCluster, release }: RuleContext,
-): Finding {
-  // A harmful fix is removed only if the running values are known. Otherwise the harm is a guess, and the fix
-  // needs confirmation.
-  const areRunningValuesKnown = runningCluster !== null
-  const remainingFixes = classifiedFixes.filter(
-    ({ outcome }) => outcome !== 'harmful' || !areRunningValuesKnown,
-  )
-  const [first, ...others] = remainingFixes.map(({ fix, outcome }): Fix => {
-    const isSafe = outcome === 'fine' || (outcome === 'unknown' && finding.severity === 'error')
-    // Under another name, Helm installs a second release.
-    const installsSecondRelease = fix.patch.release && (runningCluster || release.isUpgrade)
-    return isSafe && !installsSecondRelease ? fix : { ...fix, kind: 'confirm' }
-  })
-  const { fix: _fix, alternatives: _alternatives, message, ...rest } = finding
-  return {
-    ...rest,
-    message: appendCaution(message, remainingFixes[0]?.outcome),
-    ...(first && { fix: first }),
-    ...(others.length > 0 && { alternatives: others }),
+  const harmlessRuleIds = findRulesWithHarmlessFixes(simulatedFindings, simulateUpgrade, context)
+  const predictOutcome = (finding: Finding, fix: Fix): UpgradeOutcome => {
+    const isProvenHarmless = fix === finding.fix && harmlessRuleIds.has(finding.rule)
+    if (isProvenHarmless || !needsSimulation(fix, context)) return 'harmless'
+    return simulateUpgrade(fix.patch.edits ?? [])
   }
+  return findings.map((finding) => {
+    if (!shouldAdaptFixes(finding, context)) return finding
+    const fixes = listFixes(finding).map((fix) => ({ fix, outcome: predictOutcome(finding, fix) }))
+    return applyOutcomes(finding, fixes, context)
+  })
 }
 
-function appendCaution(message: string, outcome: Outcome | undefined): string {
-  if (outcome === 'manual')
+/** Lists the main fix of a finding, and then its alternatives. */
+function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
+  return fix ? [fix, ...alternatives] : []
+}
+
+function isKnownToBeRunning(context: RuleContext): boolean {
+  return context.runningCluster !== null || context.release.isUpgrade
+}
+
+/**
+ * If the virtual cluster only may be running, just the fixes that are applied without confirmation are
+ * simulated.
+ */
+function needsSimulation(fix: Fix, context: RuleContext): boolean {
+  return isKnownToBeRunning(context) || fix.kind === 'safe'
+}
+
+function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean {
+  if (!fix || ruleIdsWithoutSimulation.has(rule)) return false
+  // These rules are about the upgrade itself, so their fixes are already meant for a running virtual cluster.
+  if (runningClusterRuleIds.has(rule)) return false
+  // Helm rejects unknown keys, so such a file was never installed. Moving the key only makes the value take
+  // effect.
+  const isFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
+  return !isFileNeverInstalled
+}
+
+/**
+ * Finds the rules that have several findings whose main fixes are harmless together. That is the usual case,
+ * and trying the fixes at once takes one render instead of many.
+ */
+function findRulesWithHarmlessFixes(
+  findings: readonly Finding[],
+  simulateUpgrade: SimulateUpgrade,
+  context: RuleContext,
+): ReadonlySet<string> {
+  const harmlessRuleIds = new Set<string>()
+  for (const ruleId of new Set(findings.map(({ rule }) => rule))) {
+    const mainFixes = findings
+      .filter(({ rule }) => rule === ruleId)
+      .map(({ fix }) => fix)
+      .filter((fix) => fix !== undefined)
+      .filter((fix) => needsSimulation(fix, context))
+    if (mainFixes.length <= 1) continue
+    const combinedEdits = mainFixes.flatMap((fix) => fix.patch.edits ?? [])
+    if (simulateUpgrade(combinedEdits) === 'harmless') harmlessRuleIds.add(ruleId)
+  }
+  return harmlessRuleIds
+}
+
+/**
+ * Replaces the fixes of a finding with those that can still be offered, and warns about the first of them if
+ * necessary.
+ */
+function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], context: RuleContext): Finding {
+  // Without the running values, harm is only a guess. Such a fix stays, but must be confirmed.
+  const areRunningValuesKnown = context.runningCluster !== null
+  const remainingFixes = areRunningValuesKnown ? fixes.filter(({ outcome }) => outcome !== 'harmful') : fixes
+  const [mainFix, ...alternatives] = remainingFixes.map((remainingFix): Fix =>
+    needsConfirmation(remainingFix, finding, context)
+      ? { ...remainingFix.fix, kind: 'confirm' }
+      : remainingFix.fix,
+  )
+  const { fix: _fix, alternatives: _alternatives, message, ...otherFields } = finding
+  const findingWithoutFix = { ...otherFields, message: appendCaution(message, remainingFixes[0]?.outcome) }
+  if (!mainFix) return findingWithoutFix
+  if (alternatives.length === 0) return { ...findingWithoutFix, fix: mainFix }
+  return { ...findingWithoutFix, fix: mainFix, alternatives }
+}
+
+function needsConfirmation(
+  { fix, outcome }: FixWithOutcome,
+  finding: Finding,
+  context: RuleContext,
+): boolean {
+  // Under another name, Helm would install a second release.
+  const renamesRelease = Boolean(fix.patch.release)
+  if (renamesRelease && isKnownToBeRunning(context)) return true
+  // Nothing can be simulated while Helm rejects the values. The fixes of errors must still be able to repair
+  // them.
+  if (outcome === 'unknown') return finding.severity !== 'error'
+  return outcome !== 'harmless'
+}
+
+function appendCaution(message: string, outcome: UpgradeOutcome | undefined): string {
+  if (outcome === 'needs-manual-steps') {
     return t`${message} On a running virtual cluster, fixing this needs manual steps: see the upgrade plan.`
-  if (outcome === 'harmful')
+  }
+  if (outcome === 'harmful') {
     return t`${message} On a running virtual cluster, fixing this can cause damage: review the upgrade plan first.`
+  }
   return message
 }
-
-/**
- * Returns a function that classifies edits by what they would do in an upgrade; null for a new installation.
- */
-function createEditClassifier(context: RuleContext): ((edits: readonly Edit[]) => Outcome) | null {
-  const { changes, overrides } = context
-  const render = changes?.render ?? context.renderRelease
-  if (!render) return null
-  const removeRejected = (values: JsonObject): JsonObject => removeSchemaViolations(context, values)
-  const currentRelease = render(removeRejected(overrides))
-  // Without the values of the running release, assume that it runs the current file.
-  const runningRelease = changes?.runningRelease ?? currentRelease
-  const risksBefore = findUpgradeRisks(runningRelease, currentRelease)
-  return (edits) => {
-    if (edits.length === 0) return 'fine'
-    if (currentRelease.helmRejections.length > 0) return 'unknown'
-    const risksAfter = findUpgradeRisks(
-      runningRelease,
-      render(removeRejected(edits.reduce(applyEditToValues, overrides))),
-    )
-    const newEffects = risksAfter.effects.filter(
-      (effect) => !risksBefore.effects.some((other) => isSameEffect(effect, other)),
-    )
-    const rejectsNewField = risksAfter.rejectedFields.some(
-      (field) => !risksBefore.rejectedFields.includes(field),
-    )
-    if (newEffects.length === 0 && !rejectsNewField) return 'fine'
-    return newEffects.every(isManual) ? 'manual' : 'harmful'
-  }
-}
-
-const isSameEffect = (first: ChangeEffect, second: ChangeEffect): boolean =>
-  first.name === second.name &&
-  first.affectedComponent === second.affectedComponent &&
-  isSameJson(first.paths, second.paths)
-
-/** Checks whether Kubernetes refuses the change as an update, although the new value itself is valid. */
-const isManual = (effect: ChangeEffect): boolean =>
-  getEffectGroup(effect.name) === 'refused' && !needsValueCorrection(effect)
-
-interface UpgradeRisks {
-  readonly effects: readonly ChangeEffect[]
-  /** The immutable fields that change. */
-  readonly rejectedFields: readonly string[]
-}
-
-/**
- * Effects that are only warnings for a change that the user makes, but that no fix may have without asking.
- */
-const permanentEffects: ReadonlySet<EffectName> = new Set([
-  'address-lost',
-  'charts-uninstalled',
-  'classes-deleted',
-  'distro-converted',
-  'distro-converted-late',
-  'files-of-another-user',
-  'manifests-deleted',
-  'nodes-deleted',
-  'services-deleted',
-  'store-copied',
-])
-
-const findUpgradeRisks = (from: RenderedRelease, to: RenderedRelease): UpgradeRisks => ({
-  effects: listChangeEffects(from, to).filter(
-    ({ name, severity }) => severity === 'error' || permanentEffects.has(name),
-  ),
-  rejectedFields: compareManifests(from.manifests, to.manifests).changed.flatMap(
-    ({ after, rejectedFields }) =>
-      rejectedFields.map(({ path }) => [after.kind, after.name, ...path].join(' ')),
-  ),
-})

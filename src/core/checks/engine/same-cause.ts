@@ -1,3 +1,5 @@
+import type { Edit } from '../../config.ts'
+import type { Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import type { RuleId } from './rule-ids.ts'
@@ -14,17 +16,19 @@ interface SharedCause {
    * claim.
    */
   readonly isWithinSection?: true
-  /** The fix of the hidden warning resolves both, so it is offered, with the message that explains it. */
-  readonly usesHiddenAdvice?: true
+  /**
+   * The fix of the hidden warning resolves both, so the shown warning takes over that fix and its message.
+   */
+  readonly usesHiddenMessageAndFix?: true
 }
 
 /** Pairs of rules whose warnings have one cause and one remedy. */
 const sharedCauses: readonly SharedCause[] = [
   { shown: 'store-sqlite-production', hidden: 'ha-single-production' },
   { shown: 'ha-single-production', hidden: 'etcd-replicas-one' },
-  { shown: 'distro-k3s', hidden: 'version-eol', usesHiddenAdvice: true },
-  { shown: 'distro-k0s', hidden: 'version-eol', usesHiddenAdvice: true },
-  { shown: 'size-no-unit', hidden: 'size-small', isWithinSection: true, usesHiddenAdvice: true },
+  { shown: 'distro-k3s', hidden: 'version-eol', usesHiddenMessageAndFix: true },
+  { shown: 'distro-k0s', hidden: 'version-eol', usesHiddenMessageAndFix: true },
+  { shown: 'size-no-unit', hidden: 'size-small', isWithinSection: true, usesHiddenMessageAndFix: true },
   { shown: 'persistence-unneeded', hidden: 'storageclass-unset', isWithinSection: true },
 ]
 
@@ -36,24 +40,19 @@ const sharedCauses: readonly SharedCause[] = [
 export function mergeWarningsByCause(findings: readonly Finding[]): readonly Finding[] {
   const warnings = findings.filter(isMergeable)
   if (warnings.length < 2) return findings
-  const hiddenWarnings = new Set(findRepeatedFixes(warnings))
+  const hiddenWarnings = new Set(findWarningsWithRepeatedFix(warnings))
   const mergedWarnings = new Map<Finding, Finding>()
   for (const cause of sharedCauses) {
     for (const shownWarning of warnings.filter(({ rule }) => rule === cause.shown)) {
-      const hiddenWarning = warnings.find(
-        (warning) =>
-          warning.rule === cause.hidden && (!cause.isWithinSection || isSameSection(warning, shownWarning)),
-      )
+      const hiddenWarning = findWarningToHide(warnings, shownWarning, cause)
       if (!hiddenWarning) continue
-      // `findRepeatedFixes` may have hidden the warning that this pair wants to show.
+      // The warning that this pair shows may have been hidden above, because another one has the same fix.
       hiddenWarnings.delete(shownWarning)
       hiddenWarnings.add(hiddenWarning)
-      if (cause.usesHiddenAdvice && hiddenWarning.fix)
-        mergedWarnings.set(shownWarning, {
-          ...shownWarning,
-          message: hiddenWarning.message,
-          fix: hiddenWarning.fix,
-        })
+      const { message, fix } = hiddenWarning
+      if (cause.usesHiddenMessageAndFix && fix) {
+        mergedWarnings.set(shownWarning, { ...shownWarning, message, fix })
+      }
     }
   }
   return findings
@@ -61,29 +60,45 @@ export function mergeWarningsByCause(findings: readonly Finding[]): readonly Fin
     .map((finding) => mergedWarnings.get(finding) ?? finding)
 }
 
-/**
- * Checks whether a warning may be hidden. It is always shown if a team added it or insists on it
- * (`isBinding`), or if it asks for a value to fill in (`isValueToFill`).
- */
-const isMergeable = ({ severity, teamName, isEnforcedByTeam, isValueToFill }: Finding): boolean =>
-  severity === 'warning' && teamName === undefined && !isEnforcedByTeam && !isValueToFill
+/** A warning is always shown if a team added or enforces it, or if it asks for a value to fill in. */
+function isMergeable(finding: Finding): boolean {
+  const isFromTeam = finding.teamName !== undefined || finding.isEnforcedByTeam
+  return finding.severity === 'warning' && !isFromTeam && !finding.isValueToFill
+}
 
-const isSameSection = (first: Finding, second: Finding): boolean =>
-  isSameJson(first.paths[0]?.slice(0, -1), second.paths[0]?.slice(0, -1))
+function findWarningToHide(
+  warnings: readonly Finding[],
+  shownWarning: Finding,
+  cause: SharedCause,
+): Finding | undefined {
+  const candidates = warnings.filter(({ rule }) => rule === cause.hidden)
+  if (!cause.isWithinSection) return candidates[0]
+  return candidates.find((warning) => isSameJson(getSectionPath(warning), getSectionPath(shownWarning)))
+}
+
+function getSectionPath({ paths }: Finding): Path | undefined {
+  return paths[0]?.slice(0, -1)
+}
 
 /**
- * Lists the warnings whose fix another rule offers too. The one that stays is about the setting that the fix
- * changes.
+ * Lists the warnings to hide because a warning of another rule offers the same fix. Two fixes count as the
+ * same if their titles and first edits are equal.
  */
-function findRepeatedFixes(warnings: readonly Finding[]): readonly Finding[] {
-  // Two fixes count as the same if their titles and first edits are equal.
-  const warningsByFix = groupItems(
-    warnings.filter(({ fix }) => fix?.patch.edits?.length),
-    ({ fix }) => JSON.stringify([fix?.title, fix?.patch.edits?.[0]]),
+function findWarningsWithRepeatedFix(warnings: readonly Finding[]): readonly Finding[] {
+  const warningsWithEdits = warnings.filter((warning) => getFirstEdit(warning) !== undefined)
+  const warningsByFix = groupItems(warningsWithEdits, (warning) =>
+    JSON.stringify([warning.fix?.title, getFirstEdit(warning)]),
   )
-  return [...warningsByFix.values()].flatMap((group) => {
-    const shownWarning =
-      group.find(({ paths, fix }) => isSameJson(paths[0], fix?.patch.edits?.[0]?.path)) ?? group[0]
-    return group.filter(({ rule }) => rule !== shownWarning?.rule)
+  return [...warningsByFix.values()].flatMap((sameFixWarnings) => {
+    const shownWarning = sameFixWarnings.find(isAboutEditedSetting) ?? sameFixWarnings[0]
+    return sameFixWarnings.filter(({ rule }) => rule !== shownWarning?.rule)
   })
+}
+
+function isAboutEditedSetting(warning: Finding): boolean {
+  return isSameJson(warning.paths[0], getFirstEdit(warning)?.path)
+}
+
+function getFirstEdit({ fix }: Finding): Edit | undefined {
+  return fix?.patch.edits?.[0]
 }

@@ -17,30 +17,25 @@ type ValuesContext = Pick<RuleContext, 'values' | 'catalog' | 'chartMinor'>
 
 /** A section of the values that is read only while its key `enabled` is true. */
 export interface SwitchedSection {
-  /** The dotted path of the section. */
   readonly part: string
-  /** Settings in it that apply without the switch. */
+  /** The settings in the section that apply even while it is disabled. */
   readonly except?: readonly string[]
-  /** Other switches that enable it, too. */
+  /**
+   * Other switches that enable the section too. Rules also read them to see whether the user has decided
+   * about the section.
+   */
   readonly otherSwitches?: readonly string[]
-  /** Decides whether the section is in use, if the switches alone do not tell. */
+  /** Replaces the test of all switches, for a section where they alone do not tell whether it is in use. */
   readonly isOn?: (context: ValuesContext) => boolean
   /** Enabling the section changes the kind of virtual cluster or has prerequisites, so no fix offers that. */
   readonly isDecision?: true
-  /** The rule that reports its unused settings; default: `options-without-switch`. */
+  /** The rule that reports its unused settings. The default is `options-without-switch`. */
   readonly rule?: RuleId
 }
 
-/** Builds the entries for several sections below one parent. `keys` are separated by spaces. */
-const listSections = (
-  parent: string,
-  keys: string,
-  options: Omit<SwitchedSection, 'part'> = {},
-): readonly SwitchedSection[] => keys.split(' ').map((key) => ({ part: `${parent}.${key}`, ...options }))
-
-const store = 'controlPlane.backingStore'
-const advanced = 'controlPlane.advanced'
-const quotaOrLimits = ['policies.resourceQuota.enabled', 'policies.limitRange.enabled']
+const storePath = 'controlPlane.backingStore'
+const advancedPath = 'controlPlane.advanced'
+const quotaAndLimitSwitchPaths = ['policies.resourceQuota.enabled', 'policies.limitRange.enabled']
 
 /**
  * The sections that have a switch; outer ones come first. Source: loft-sh/vcluster chart/templates,
@@ -56,69 +51,84 @@ export const switchedSections: readonly SwitchedSection[] = [
   })),
   {
     part: 'controlPlane.distro.k8s.scheduler',
-    otherSwitches: [`${advanced}.virtualScheduler.enabled`, 'privateNodes.enabled'],
+    otherSwitches: [`${advancedPath}.virtualScheduler.enabled`, 'privateNodes.enabled'],
     rule: 'scheduler-unused',
   },
-  ...listSections('controlPlane.distro.k8s', 'apiServer controllerManager'),
+  ...listSections('controlPlane.distro.k8s', ['apiServer', 'controllerManager']),
   {
-    part: `${store}.database.embedded`,
+    part: `${storePath}.database.embedded`,
     isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).declaredStore === 'sqlite',
     isDecision: true,
   },
-  ...listSections(store, 'database.external etcd.external etcd.embedded', { isDecision: true }),
+  ...listSectionsWithoutEnablingFix(storePath, ['database.external', 'etcd.external', 'etcd.embedded']),
   {
-    part: `${store}.etcd.deploy`,
-    otherSwitches: [`${store}.etcd.embedded.migrateFromDeployedEtcd`],
+    part: `${storePath}.etcd.deploy`,
+    otherSwitches: [`${storePath}.etcd.embedded.migrateFromDeployedEtcd`],
     isDecision: true,
   },
-  ...listSections(`${store}.etcd.deploy`, 'statefulSet service headlessService'),
-  { part: `${store}.etcd.deploy.statefulSet.persistence.volumeClaim`, except: ['retentionPolicy'] },
+  ...listSections(`${storePath}.etcd.deploy`, ['statefulSet', 'service', 'headlessService']),
+  { part: `${storePath}.etcd.deploy.statefulSet.persistence.volumeClaim`, except: ['retentionPolicy'] },
   {
     part: 'controlPlane.statefulSet.persistence.volumeClaim',
     except: ['retentionPolicy'],
     isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).dataVolumeKind === 'claim',
     isDecision: true,
   },
-  ...listSections('controlPlane.statefulSet.probes', 'livenessProbe readinessProbe startupProbe'),
-  // The host becomes a name of the certificate.
+  ...listSections('controlPlane.statefulSet.probes', ['livenessProbe', 'readinessProbe', 'startupProbe']),
+  // Even without an Ingress, `host` is added to the names in the certificate.
   { part: 'controlPlane.ingress', except: ['host'], isDecision: true },
   { part: 'controlPlane.tlsRoute', isDecision: true },
-  ...listSections('controlPlane', 'coredns service serviceMonitor'),
-  { part: `${advanced}.serviceAccount`, except: ['name', 'imagePullSecrets'] },
-  { part: `${advanced}.workloadServiceAccount`, except: ['name'] },
-  ...listSections(advanced, 'podDisruptionBudget kubeVip registry', { isDecision: true }),
-  ...listSections(`${advanced}.konnectivity`, 'server agent'),
+  ...listSections('controlPlane', ['coredns', 'service', 'serviceMonitor']),
+  { part: `${advancedPath}.serviceAccount`, except: ['name', 'imagePullSecrets'] },
+  { part: `${advancedPath}.workloadServiceAccount`, except: ['name'] },
+  ...listSectionsWithoutEnablingFix(advancedPath, ['podDisruptionBudget', 'kubeVip', 'registry']),
+  ...listSections(`${advancedPath}.konnectivity`, ['server', 'agent']),
   {
     part: 'policies.resourceQuota',
-    otherSwitches: quotaOrLimits,
+    otherSwitches: quotaAndLimitSwitchPaths,
     isOn: (context) => isPolicyRendered(context, policyEnabledPaths.resourceQuota),
   },
   {
     part: 'policies.limitRange',
-    otherSwitches: quotaOrLimits,
+    otherSwitches: quotaAndLimitSwitchPaths,
     isOn: (context) => isPolicyRendered(context, policyEnabledPaths.limitRange),
   },
   { part: 'policies.networkPolicy', except: ['fallbackDns'] },
   { part: 'policies.networkPolicy.workload.publicEgress' },
-  ...listSections(
-    'sync.toHost',
-    'services endpoints endpointSlices configMaps secrets persistentVolumeClaims',
-  ),
-  ...listSections('sync.toHost', 'ingresses networkPolicies podDisruptionBudgets serviceAccounts namespaces'),
-  ...listSections('sync.toHost', 'persistentVolumes storageClasses volumeSnapshots volumeSnapshotContents'),
+  ...listSections('sync.toHost', [
+    'services',
+    'endpoints',
+    'endpointSlices',
+    'configMaps',
+    'secrets',
+    'persistentVolumeClaims',
+    'ingresses',
+    'networkPolicies',
+    'podDisruptionBudgets',
+    'serviceAccounts',
+    'namespaces',
+    'persistentVolumes',
+    'storageClasses',
+    'volumeSnapshots',
+    'volumeSnapshotContents',
+  ]),
   { part: 'sync.toHost.priorityClasses', otherSwitches: ['sync.fromHost.priorityClasses.enabled'] },
-  ...listSections('sync.toHost.pods', 'hybridScheduling rewriteHosts', { isDecision: true }),
-  // The labels become the node selector of every pod.
+  ...listSectionsWithoutEnablingFix('sync.toHost.pods', ['hybridScheduling', 'rewriteHosts']),
+  // Even if nodes are not synced, `selector.labels` becomes the node selector of every pod.
   { part: 'sync.fromHost.nodes', except: ['selector.labels'] },
-  ...listSections('sync.fromHost', 'events secrets configMaps gateways'),
+  ...listSections('sync.fromHost', ['events', 'secrets', 'configMaps', 'gateways']),
   ...['storage', 'ingress', 'priority', 'runtime', 'gateway', 'device'].map((kind): SwitchedSection => ({
     part: `sync.fromHost.${kind}Classes`,
     isOn: ({ values }) => isSyncedFromHost(values, `${kind}Classes`),
   })),
-  ...listSections('integrations', 'metricsServer externalSecrets kubeVirt certManager istio', {
-    isDecision: true,
-  }),
-  ...listSections('deploy', 'kubeProxy metallb ingressNginx', { isDecision: true }),
+  ...listSectionsWithoutEnablingFix('integrations', [
+    'metricsServer',
+    'externalSecrets',
+    'kubeVirt',
+    'certManager',
+    'istio',
+  ]),
+  ...listSectionsWithoutEnablingFix('deploy', ['kubeProxy', 'metallb', 'ingressNginx']),
   { part: 'privateNodes', otherSwitches: ['controlPlane.standalone.enabled'], isDecision: true },
   { part: 'rbac.role' },
   {
@@ -129,31 +139,42 @@ export const switchedSections: readonly SwitchedSection[] = [
   { part: 'sleepMode', isDecision: true },
 ]
 
-export const getSwitchPath = ({ part }: SwitchedSection): Path => splitDottedPath(`${part}.enabled`)
-
-function isOff(context: ValuesContext, entry: SwitchedSection): boolean {
-  const { part, isOn, otherSwitches = [] } = entry
-  if (!supportsSetting(context.catalog, getSwitchPath(entry))) return false
-  if (isOn) return !isOn(context)
-  return (
-    !isFeatureEnabled(context.values, part) &&
-    !otherSwitches.some((other) => read.isTrue(context.values, splitDottedPath(other)))
-  )
+function listSections(parentPath: string, keys: readonly string[]): readonly SwitchedSection[] {
+  return keys.map((key): SwitchedSection => ({ part: `${parentPath}.${key}` }))
 }
 
-const controlsSetting = ({ part, except = [] }: SwitchedSection, path: Path): boolean =>
-  isPathPrefix(splitDottedPath(part), path) &&
-  !['enabled', ...except].some((key) => isPathPrefix(splitDottedPath(`${part}.${key}`), path))
+function listSectionsWithoutEnablingFix(
+  parentPath: string,
+  keys: readonly string[],
+): readonly SwitchedSection[] {
+  return keys.map((key): SwitchedSection => ({ part: `${parentPath}.${key}`, isDecision: true }))
+}
 
-/** Finds the outermost section that is switched off and so leaves a setting without effect. */
-export const findDisabledSection = (context: ValuesContext, path: Path): SwitchedSection | undefined =>
-  switchedSections.find((entry) => controlsSetting(entry, path) && isOff(context, entry))
+export const getSwitchPath = (section: SwitchedSection): Path => splitDottedPath(`${section.part}.enabled`)
 
-/** Lists the paths of all values below a path that are not maps. */
-export const listLeafPaths = (value: Json | undefined, path: Path): readonly Path[] =>
-  isObject(value)
-    ? Object.entries(value).flatMap(([key, child]) => listLeafPaths(child, [...path, key]))
-    : [path]
+/** Finds the outermost section that is disabled and so leaves a setting without effect. */
+export function findDisabledSection(context: ValuesContext, path: Path): SwitchedSection | undefined {
+  return switchedSections.find((section) => controlsSetting(section, path) && isDisabled(context, section))
+}
+
+/** Checks whether the switch of a section decides if a setting has an effect. */
+function controlsSetting(section: SwitchedSection, path: Path): boolean {
+  if (!containsPath(section, path)) return false
+  const alwaysActiveKeys = ['enabled', ...(section.except ?? [])]
+  return !alwaysActiveKeys.some((key) => isPathPrefix(splitDottedPath(`${section.part}.${key}`), path))
+}
+
+function containsPath(section: SwitchedSection, path: Path): boolean {
+  return isPathPrefix(splitDottedPath(section.part), path)
+}
+
+function isDisabled(context: ValuesContext, section: SwitchedSection): boolean {
+  if (!supportsSetting(context.catalog, getSwitchPath(section))) return false
+  if (section.isOn) return !section.isOn(context)
+  if (isFeatureEnabled(context.values, section.part)) return false
+  const otherSwitchPaths = section.otherSwitches ?? []
+  return !otherSwitchPaths.some((switchPath) => read.isTrue(context.values, splitDottedPath(switchPath)))
+}
 
 /**
  * Finds the disabled section into which edits would move a value. Moves within a section do not count, nor do
@@ -163,17 +184,23 @@ export function findDisabledMoveTarget(
   context: ValuesContext,
   edits: readonly Edit[],
 ): SwitchedSection | undefined {
-  const removedPaths = edits.flatMap(({ op, path }) => (op === 'unset' ? [path] : []))
-  const isMove = removedPaths.length > 0 && removedPaths.length < edits.length
+  const removedPaths = edits.filter(({ op }) => op === 'unset').map(({ path }) => path)
+  const settingEdits = edits.filter((edit) => edit.op === 'set')
+  const isMove = removedPaths.length > 0 && settingEdits.length > 0
   if (!isMove) return undefined
   const editedContext = { ...context, values: edits.reduce(applyEditToValues, context.values) }
-  const isMovedIntoSection = (entry: SwitchedSection): boolean =>
-    !removedPaths.some((path) => isPathPrefix(splitDottedPath(entry.part), path)) &&
-    !edits.some(({ path }) => isPathPrefix(path, getSwitchPath(entry)))
-  const addedPaths = edits.flatMap((edit) => (edit.op === 'set' ? listLeafPaths(edit.value, edit.path) : []))
-  for (const path of addedPaths) {
-    const section = findDisabledSection(editedContext, path)
-    if (section && isMovedIntoSection(section)) return section
+  for (const addedPath of settingEdits.flatMap((edit) => listLeafPaths(edit.value, edit.path))) {
+    const section = findDisabledSection(editedContext, addedPath)
+    if (!section) continue
+    const comesFromSameSection = removedPaths.some((removedPath) => containsPath(section, removedPath))
+    const isSwitchEdited = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
+    if (!comesFromSameSection && !isSwitchEdited) return section
   }
   return undefined
+}
+
+/** Lists the paths of all values below a path that are not maps. */
+export function listLeafPaths(value: Json | undefined, path: Path): readonly Path[] {
+  if (!isObject(value)) return [path]
+  return Object.entries(value).flatMap(([key, child]) => listLeafPaths(child, [...path, key]))
 }

@@ -5,13 +5,16 @@ import type { Json, JsonObject } from '../../text/json.ts'
 
 // Formats names and values for the messages of rules.
 
+const maxValueLength = 40
+
 /** Joins names for a sentence: `a and b and c`. */
 export const joinNamesWithAnd = (names: readonly string[]): string =>
   names.reduce((list, name) => t`${list} and ${name}`)
 
-/** Formats a value for messages: cut to 40 characters, and strings without quotes. */
+/** Converts any value to a text that is short enough for a message. A string gets no quotes. */
 export function formatValueForMessage(value: Json | undefined): string {
-  return (typeof value === 'string' ? value : JSON.stringify(value ?? null)).slice(0, 40)
+  const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
+  return text.slice(0, maxValueLength)
 }
 
 /** Formats a selector for messages: `app=vcluster, release=demo`. */
@@ -21,9 +24,9 @@ export function formatSelectorForMessage(labels: JsonObject): string {
     .join(', ')
 }
 
-/** Adds the first releases without the fault to a message. */
-export const appendFixedReleases = (message: string, ...releases: readonly string[]): string =>
-  `${message} ${t`Fixed in vCluster ${joinNamesWithAnd(releases)}.`}`
+/** Adds to a message the first versions of vCluster in which the defect is fixed. */
+export const appendFixedReleases = (message: string, ...versions: readonly string[]): string =>
+  `${message} ${t`Fixed in vCluster ${joinNamesWithAnd(versions)}.`}`
 
 /** Names the owner of a volume claim, request or limit for a message: `the control plane`, `etcd`. */
 export function formatComponentName({ componentName }: VolumeClaimSettings | ContainerWithResources): string {

@@ -1,53 +1,97 @@
 import { t } from '../../../i18n/index.ts'
 import { binarySuffixes, decimalSuffixExponents } from '../../text/formats/quantity.ts'
 
-// Parses Kubernetes quantities, such as `500m` or `4Gi`, into exact integers.
+// Parses Kubernetes quantities, such as `500m` or `4Gi`, into whole numbers of billionths. That lets checks
+// compare 100m with 0.1 without rounding.
 
-/** Quantities as exact numbers of billionths, so that 100m is compared with 0.1 without rounding. */
+/** Parsed quantities by the name of their resource: `{ cpu: '500m' }` becomes `{ cpu: 500_000_000n }`. */
 export type ExactAmounts = Readonly<Record<string, bigint>>
 
+/** The factor for which a suffix stands, as a power of 1024 and a power of 10. */
+interface SuffixFactor {
+  readonly binaryExponent: number
+  readonly decimalExponent: number
+}
+
 export const billionthsPerUnit = 1_000_000_000n
+const billionthsPerThousandth = 1_000_000n
+const billionthsExponent = 9
+
+// These limits keep absurd exponents from using up memory.
+const maxMultiplierExponent = 60
+const maxDivisorExponent = 400
+
+/** Matches a sign that only zeros follow, such as `+` or `-00`. Kubernetes reads it as zero. */
+const signedZeroPattern = /^[+-]0*$/
+/** Matches a quantity such as `-1.5Gi` or `2e3`. The suffix may still be invalid. */
+const quantityPattern =
+  /^(?<sign>[+-]?)(?<integerPart>\d*)(?:\.(?<fraction>\d*))?(?<suffix>[eEinumkKMGTP]*[-+]?\d*)$/
+/** Matches a suffix such as `e3` or `E-2`. */
+const exponentSuffixPattern = /^[eE][-+]?\d+$/
 
 /**
- * Reads a quantity like apimachinery pkg/api/resource: surrounding spaces are ignored, and a suffix without
- * digits is zero. Null if invalid.
+ * Reads a quantity as apimachinery pkg/api/resource does: `1.5k` gives 1500 billion. It ignores surrounding
+ * spaces, and returns null for an invalid quantity.
  */
-export function parseAmount(raw: string | number): bigint | null {
-  const text = String(raw).trim()
-  if (/^[+-]0*$/.test(text)) return 0n
-  // Splits `-1.5Gi` into its sign, integer part, fraction and suffix.
-  const match = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[-+]?\d*)$/.exec(text)
-  if (!match || text === '') return null
-  const [, sign, integerPart = '', fraction = '', suffix = ''] = match
-  // The power of 1024: 1 for Ki, 2 for Mi, and 0 if the suffix is not binary.
-  const binaryExponent = binarySuffixes.indexOf(suffix) + 1
-  let decimalExponent: number | undefined
-  if (Object.hasOwn(decimalSuffixExponents, suffix)) decimalExponent = decimalSuffixExponents[suffix]
-  else if (/^[eE][-+]?\d+$/.test(suffix)) decimalExponent = Number(suffix.slice(1))
-  if (binaryExponent === 0 && decimalExponent === undefined) return null
+export function parseAmount(quantity: string | number): bigint | null {
+  const text = String(quantity).trim()
+  if (signedZeroPattern.test(text)) return 0n
+  const parts = quantityPattern.exec(text)?.groups
+  if (!parts || text === '') return null
+  const { sign, integerPart = '', fraction = '', suffix = '' } = parts
+  const factor = parseSuffix(suffix)
+  if (!factor) return null
+  const digits = integerPart + fraction
   // A suffix without digits is zero, except that Kubernetes rejects a bare Pi or Ei.
-  if (integerPart + fraction === '') return suffix === 'Pi' || suffix === 'Ei' ? null : 0n
-  const digits = BigInt(integerPart + fraction) * 1024n ** BigInt(binaryExponent)
-  const billionthsExponent = 9
-  const value = scaleByPowerOfTen(digits, billionthsExponent + (decimalExponent ?? 0) - fraction.length)
-  return sign === '-' ? -value : value
+  if (digits === '') return suffix === 'Pi' || suffix === 'Ei' ? null : 0n
+  const mantissa = BigInt(digits) * 1024n ** BigInt(factor.binaryExponent)
+  const billionths = scaleByPowerOfTen(
+    mantissa,
+    billionthsExponent + factor.decimalExponent - fraction.length,
+  )
+  return sign === '-' ? -billionths : billionths
 }
 
-/**
- * Multiplies by 10 to the power of `shift`, and rounds up. The limits keep absurd exponents from using up
- * memory.
- */
-function scaleByPowerOfTen(digits: bigint, shift: number): bigint {
-  if (shift >= 0) return digits * 10n ** BigInt(Math.min(shift, 60))
-  const divisor = 10n ** BigInt(Math.min(-shift, 400))
-  return (digits + divisor - 1n) / divisor
+function parseSuffix(suffix: string): SuffixFactor | null {
+  if (binarySuffixes.includes(suffix)) {
+    // The list starts with Ki, which is 1024 to the power of 1.
+    return { binaryExponent: binarySuffixes.indexOf(suffix) + 1, decimalExponent: 0 }
+  }
+  if (Object.hasOwn(decimalSuffixExponents, suffix)) {
+    return { binaryExponent: 0, decimalExponent: decimalSuffixExponents[suffix] ?? 0 }
+  }
+  if (exponentSuffixPattern.test(suffix))
+    return { binaryExponent: 0, decimalExponent: Number(suffix.slice(1)) }
+  return null
 }
+
+/** Multiplies by 10 to the power of `exponent`, and rounds up. */
+function scaleByPowerOfTen(mantissa: bigint, exponent: number): bigint {
+  if (exponent >= 0) return mantissa * 10n ** BigInt(Math.min(exponent, maxMultiplierExponent))
+  return divideRoundingUp(mantissa, 10n ** BigInt(Math.min(-exponent, maxDivisorExponent)))
+}
+
+function divideRoundingUp(dividend: bigint, divisor: bigint): bigint {
+  return (dividend + divisor - 1n) / divisor
+}
+
+/** Converts billionths to thousandths, the unit of `500m`, and rounds up. */
+export const roundUpToMillis = (billionths: bigint): bigint =>
+  divideRoundingUp(billionths, billionthsPerThousandth)
+
+/** Converts billionths to an ordinary number: 500 million gives 0.5. */
+export const convertBillionthsToNumber = (billionths: bigint): number =>
+  Number(billionths) / Number(billionthsPerUnit)
 
 export const invalidQuantityReason = (): string => t`use a quantity such as 500m, 2 or 4Gi`
-export const roundUpToMillis = (amount: bigint): bigint => (amount + 999_999n) / 1_000_000n
 
-/** Checks the `divisor` of a resource that is exposed in an environment variable or file. */
-export function isValidResourceDivisor(amount: bigint, isCpu: boolean): boolean {
-  const units = isCpu ? ['m', ''] : ['', 'k', 'M', 'G', 'T', 'P', 'E', ...binarySuffixes]
-  return units.some((unit) => parseAmount(`1${unit}`) === amount)
+/**
+ * Checks the `divisor` with which a resource, such as `limits.cpu`, is exposed in an environment variable or
+ * file. It must be exactly one unit, such as `1m` or `1Gi`.
+ */
+export function isValidResourceDivisor(divisorBillionths: bigint, resourceName: string): boolean {
+  const suffixes = resourceName.endsWith('.cpu')
+    ? ['m', '']
+    : ['', 'k', 'M', 'G', 'T', 'P', 'E', ...binarySuffixes]
+  return suffixes.some((suffix) => parseAmount(`1${suffix}`) === divisorBillionths)
 }

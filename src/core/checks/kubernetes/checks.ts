@@ -1,3 +1,4 @@
+import type { FaultReporter } from './fault-reporter.ts'
 import {
   checkAnnotationKeyFormat,
   type ValidationContext,
@@ -9,56 +10,50 @@ import type { Reason } from './reasons.ts'
 // Types and helpers for the checks that repeat the API server's validation of Kubernetes objects.
 
 /**
- * Reports a fault of the object, or of the field at `path`. An empty reason means that the value is valid,
- * and is ignored.
- */
-export interface ReportFault {
-  (reason: Reason | undefined, ...path: readonly string[]): void
-  /** Reports a fault with which the object itself is accepted, but its pods are not created. */
-  readonly pod: (reason: Reason | undefined, ...path: readonly string[]) => void
-}
-
-/** Returns a reporter for a field or list item, which prefixes all paths with `parentPath`. */
-export const createNestedReporter = (
-  reportFault: ReportFault,
-  ...parentPath: readonly string[]
-): ReportFault =>
-  Object.assign(
-    (reason: Reason | undefined, ...path: readonly string[]) => reportFault(reason, ...parentPath, ...path),
-    {
-      pod: (reason: Reason | undefined, ...path: readonly string[]) =>
-        reportFault.pod(reason, ...parentPath, ...path),
-    },
-  )
-
-/**
- * Checks that involve several fields, keyed by the name of the Kubernetes type. They get decoded values,
- * whose types match the schema.
+ * The checks that involve several fields, by the name of the Kubernetes type that they check, such as
+ * `PodSpec`. The value is declared as `never` so that each check can declare its own type for it.
  */
 export type ChecksByType = Readonly<
-  Record<string, (value: never, reportFault: ReportFault, context: ValidationContext) => void>
+  Record<string, (value: never, reporter: FaultReporter, context: ValidationContext) => void>
 >
 
+/** Labels, annotations, or the data of a ConfigMap. */
 export type ObjectLabels = Readonly<Record<string, string>>
 
-/** Reports the first invalid label. */
-export function checkLabels(
-  labels: ObjectLabels = {},
-  reportFault: ReportFault['pod'],
-  ...path: readonly string[]
-): void {
+/** A decoded struct whose Kubernetes type is not known to the compiler. */
+export type UntypedStruct = Readonly<Record<string, unknown>>
+
+/** Rejects the first label whose key or value is invalid. */
+export function validateLabels(labels: ObjectLabels = {}, reporter: FaultReporter): void {
   for (const [key, value] of Object.entries(labels)) {
     const reason = checkLabelKeyFormat(key) || checkLabelValueFormat(value)
-    if (reason) return reportFault(reason, ...path, key)
+    if (reason) {
+      reporter.reject(reason, key)
+      return
+    }
   }
 }
 
-export function checkAnnotations(
-  annotations: ObjectLabels = {},
-  reportFault: ReportFault['pod'],
-  ...path: readonly string[]
-): void {
-  for (const key of Object.keys(annotations)) reportFault(checkAnnotationKeyFormat(key), ...path, key)
+export function validateAnnotationKeys(annotations: ObjectLabels = {}, reporter: FaultReporter): void {
+  for (const key of Object.keys(annotations)) {
+    reporter.rejectIfInvalid(checkAnnotationKeyFormat(key), key)
+  }
+}
+
+/** Returns why the first invalid text is invalid, or '' if all are valid. */
+export function findFirstFormatFault(
+  texts: readonly string[],
+  checkFormat: (text: string) => Reason,
+): Reason {
+  for (const text of texts) {
+    const reason = checkFormat(text)
+    if (reason) return reason
+  }
+  return ''
+}
+
+export function isExactlyOneSet(first: unknown, second: unknown): boolean {
+  return Boolean(first) !== Boolean(second)
 }
 
 /** Checks whether two items of a list have the same key. Items without a key do not count. */
@@ -70,6 +65,8 @@ export function hasDuplicateKeys<Item>(
   return new Set(keys).size < keys.length
 }
 
-/** Checks whether a field counts as not set. */
-export const isUnsetField = (value: unknown): boolean =>
-  value === undefined || value === '' || value === 0 || (Array.isArray(value) && value.length === 0)
+/** The API server is written in Go, where '', 0 and an empty list count as not set. */
+export function isUnsetField(value: unknown): boolean {
+  const isEmptyList = Array.isArray(value) && value.length === 0
+  return value === undefined || value === '' || value === 0 || isEmptyList
+}

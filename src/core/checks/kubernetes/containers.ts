@@ -1,8 +1,9 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { isValidResourceDivisor } from './amounts.ts'
-import { type ChecksByType, hasDuplicateKeys, createNestedReporter, type ReportFault } from './checks.ts'
+import { type ChecksByType, hasDuplicateKeys, isExactlyOneSet, type UntypedStruct } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
+import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, createRangeCheck } from './formats.ts'
 import {
   duplicateValueReason,
@@ -13,173 +14,271 @@ import {
   allowedValuesReason,
 } from './reasons.ts'
 
-// Repeats the API server's validation of containers: names, probes, ports, mounts and environment variables.
-// The reporters ignore an empty reason, which means that the value is valid.
+// Repeats the Kubernetes API server's validation of containers: names, probes, ports, mounts and environment
+// variables.
 
 export interface DecodedPod extends Omit<ApiServerDecoded<Core.PodSpec>, 'volumes'> {
-  /** Volumes that a claim replaces are undefined. */
+  /**
+   * In a StatefulSet, a claim template replaces the volume of the same name. That volume is then undefined,
+   * so that the others keep their indexes.
+   */
   readonly volumes?: readonly (ApiServerDecoded<Core.Volume> | undefined)[]
   /** This field is newer than the type definitions that we import. */
   readonly resources?: ApiServerDecoded<Core.ResourceRequirements>
 }
 
-const mainContainersScope = ''
-const defaultGracePeriodSeconds = 30
+type Container = ApiServerDecoded<Core.Container>
+type Volumes = readonly ApiServerDecoded<Core.Volume>[]
 
-export function checkContainers(pod: DecodedPod, reportFault: ReportFault, context: ValidationContext): void {
-  const volumes = (pod.volumes ?? []).filter((volume) => volume !== undefined)
-  const names = new Set<string>()
-  const hostPorts = new Set<string>()
-  for (const list of ['containers', 'initContainers'] as const)
-    for (const [index, container] of (pod[list] ?? []).entries()) {
-      const reportInContainer = createNestedReporter(reportFault, list, String(index))
-      const { name = '', image = '' } = container
-      if (name && names.has(name)) reportInContainer(t`another container is already called "${name}"`, 'name')
-      names.add(name)
-      if (/^\s|\s$/.test(image)) reportInContainer.pod(t`there is a space before or after the image`, 'image')
-      checkLifecycle(container, list, pod, reportInContainer, context)
-      // The main containers share one set of host ports. Each init container has its own.
-      const portScope = list === 'containers' ? mainContainersScope : String(index)
-      checkPorts(container, portScope, pod, hostPorts, reportInContainer)
-      checkMounts(container, volumes, reportInContainer)
-    }
+/** A container with what its checks need to know about its surroundings. */
+interface ContainerInPod {
+  readonly container: Container
+  readonly isInitContainer: boolean
+  readonly pod: DecodedPod
 }
 
-function checkLifecycle(
-  container: ApiServerDecoded<Core.Container>,
-  list: 'containers' | 'initContainers',
+const defaultGracePeriodSeconds = 30
+
+/**
+ * Kubernetes 1.34 introduced restart policies for all containers. It has them behind a feature gate that is
+ * off, so it removes the field instead of rejecting it (seen in 1.34.3).
+ */
+const firstKubeMinorWithRestartPolicies = 34
+
+/**
+ * Matches the fields of a pod that a variable can read, such as `metadata.labels['app']` or `status.podIP`.
+ */
+const envFieldPathPattern =
+  /^(metadata\.(name|namespace|uid|(labels|annotations)\['.*'\])|spec\.(nodeName|host|serviceAccountName)|status\.(hostIPs?|podIPs?))$/
+
+/** Matches the resources that a variable or file can expose, such as `limits.cpu`. */
+const exposableResourcePattern = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.*)$/
+
+export const containerChecksByType: ChecksByType = {
+  Probe: validateHandler,
+  LifecycleHandler: validateHandler,
+  SecurityContext: validatePrivilegeEscalation,
+  EnvVar: validateEnvValueSource,
+  EnvFromSource: validateEnvFromSource,
+  ResourceFieldSelector: validateExposedResource,
+}
+
+/** Validates what depends on the pod or on the other containers, and so cannot be in the table above. */
+export function validatePodContainers(
   pod: DecodedPod,
-  reportInContainer: ReportFault,
+  podReporter: FaultReporter,
+  context: ValidationContext,
+): void {
+  const volumes = (pod.volumes ?? []).filter((volume) => volume !== undefined)
+  const usedNames = new Set<string>()
+  const hostPortsOfMainContainers = new Set<string>()
+  for (const field of ['containers', 'initContainers'] as const) {
+    const isInitContainer = field === 'initContainers'
+    for (const [index, container] of (pod[field] ?? []).entries()) {
+      const reporter = podReporter.forField(field, index)
+      const containerInPod = { container, isInitContainer, pod }
+      // The main containers share one set of host ports. Each init container has its own.
+      const usedHostPorts = isInitContainer ? new Set<string>() : hostPortsOfMainContainers
+      validateNameAndImage(container, usedNames, reporter)
+      validateRestartPolicy(containerInPod, reporter, context)
+      validateProbes(container, reporter)
+      validateResizePolicy(container, reporter)
+      validateSleepHooks(containerInPod, reporter)
+      validatePorts(containerInPod, usedHostPorts, reporter)
+      validateVolumeMounts(container, volumes, reporter)
+      validateVolumeDevices(container, volumes, reporter)
+    }
+  }
+}
+
+/** Also adds the name to `usedNames`. */
+function validateNameAndImage(
+  { name = '', image = '' }: Container,
+  usedNames: Set<string>,
+  reporter: FaultReporter,
+): void {
+  if (name && usedNames.has(name)) reporter.reject(t`another container is already called "${name}"`, 'name')
+  usedNames.add(name)
+  if (image !== image.trim()) {
+    reporter.atPodCreation().reject(t`there is a space before or after the image`, 'image')
+  }
+}
+
+function validateRestartPolicy(
+  { container, isInitContainer }: ContainerInPod,
+  reporter: FaultReporter,
   { kubeMinor }: ValidationContext,
 ): void {
-  const { restartPolicy, lifecycle, readinessProbe } = container
-  const isLongRunning = list === 'containers' || restartPolicy === 'Always'
-  // Other restart policies came with 1.34. That version has them behind a gate that is off, so it removes the
-  // field instead of rejecting it (1.34.3).
-  const isSidecar = list === 'initContainers' && restartPolicy === 'Always'
-  if (kubeMinor < 34 && restartPolicy && !isSidecar)
-    reportInContainer(
+  const isSidecar = isInitContainer && container.restartPolicy === 'Always'
+  if (isSidecar) return
+  if (container.restartPolicy && kubeMinor < firstKubeMinorWithRestartPolicies) {
+    reporter.reject(
       t`Kubernetes before 1.34 allows only Always, and only for init containers`,
       'restartPolicy',
     )
-  if (!isLongRunning)
-    for (const key of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const)
-      if (container[key]) reportInContainer(requiresConditionReason('restartPolicy: Always'), key)
-  for (const key of ['livenessProbe', 'startupProbe'] as const)
-    if ((container[key]?.successThreshold || 1) !== 1)
-      reportInContainer(allowedValuesReason(['1']), key, 'successThreshold')
-  if (readinessProbe?.terminationGracePeriodSeconds !== undefined)
-    reportInContainer(conflictsReason('readinessProbe'), 'readinessProbe', 'terminationGracePeriodSeconds')
-  if (hasDuplicateKeys(container.resizePolicy ?? [], ({ resourceName }) => resourceName))
-    reportInContainer(duplicateValueReason(), 'resizePolicy')
-  for (const key of ['postStart', 'preStop'] as const) {
-    const sleep = lifecycle?.[key]?.sleep
+  }
+  if (!isInitContainer) return
+  // An init container that is no sidecar runs only once, so it can have neither hooks nor probes.
+  for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
+    if (container[field]) reporter.reject(requiresConditionReason('restartPolicy: Always'), field)
+  }
+}
+
+function validateProbes(container: Container, reporter: FaultReporter): void {
+  for (const probeField of ['livenessProbe', 'startupProbe'] as const) {
+    // Kubernetes replaces 0 with the default, which is 1.
+    const successThreshold = container[probeField]?.successThreshold || 1
+    if (successThreshold !== 1) reporter.reject(allowedValuesReason(['1']), probeField, 'successThreshold')
+  }
+  if (container.readinessProbe?.terminationGracePeriodSeconds !== undefined) {
+    reporter.reject(conflictsReason('readinessProbe'), 'readinessProbe', 'terminationGracePeriodSeconds')
+  }
+}
+
+function validateResizePolicy({ resizePolicy = [] }: Container, reporter: FaultReporter): void {
+  if (hasDuplicateKeys(resizePolicy, ({ resourceName }) => resourceName)) {
+    reporter.reject(duplicateValueReason(), 'resizePolicy')
+  }
+}
+
+/** A lifecycle hook must not sleep longer than the grace period of the pod. */
+function validateSleepHooks({ container, pod }: ContainerInPod, reporter: FaultReporter): void {
+  for (const hookName of ['postStart', 'preStop'] as const) {
+    const sleep = container.lifecycle?.[hookName]?.sleep
     if (!sleep) continue
     const checkSleepSeconds = createRangeCheck(
       0,
       pod.terminationGracePeriodSeconds ?? defaultGracePeriodSeconds,
     )
-    reportInContainer(checkSleepSeconds(sleep.seconds ?? 0), 'lifecycle', key)
+    reporter.rejectIfInvalid(checkSleepSeconds(sleep.seconds ?? 0), 'lifecycle', hookName)
   }
 }
 
-function checkPorts(
-  container: ApiServerDecoded<Core.Container>,
-  portScope: string,
-  pod: DecodedPod,
+/** Also adds the host ports of the container to `usedHostPorts`. */
+function validatePorts(
+  { container, isInitContainer, pod }: ContainerInPod,
   usedHostPorts: Set<string>,
-  reportInContainer: ReportFault,
+  reporter: FaultReporter,
 ): void {
   const ports = container.ports ?? []
   if (hasDuplicateKeys(ports, ({ name }) => name || undefined))
-    reportInContainer(duplicateValueReason(), 'ports')
+    reporter.reject(duplicateValueReason(), 'ports')
+  const mustPortsBeEqual = pod.hostNetwork && !isInitContainer
   for (const { hostPort, hostIP = '', protocol = 'TCP', containerPort } of ports) {
     if (!hostPort) continue
-    if (pod.hostNetwork && hostPort !== containerPort && portScope === mainContainersScope)
-      reportInContainer(t`with hostNetwork, hostPort and containerPort must be equal`, 'ports')
-    const key = `${portScope}/${protocol}/${hostIP}/${hostPort}`
-    if (usedHostPorts.has(key)) reportInContainer(duplicateValueReason(), 'ports')
-    usedHostPorts.add(key)
+    if (mustPortsBeEqual && hostPort !== containerPort) {
+      reporter.reject(t`with hostNetwork, hostPort and containerPort must be equal`, 'ports')
+    }
+    const hostPortKey = `${protocol}/${hostIP}/${hostPort}`
+    if (usedHostPorts.has(hostPortKey)) reporter.reject(duplicateValueReason(), 'ports')
+    usedHostPorts.add(hostPortKey)
   }
 }
 
-function checkMounts(
-  container: ApiServerDecoded<Core.Container>,
-  volumes: readonly ApiServerDecoded<Core.Volume>[],
-  reportInContainer: ReportFault,
+function validateVolumeMounts(
+  container: Container,
+  volumes: Volumes,
+  containerReporter: FaultReporter,
 ): void {
-  const mountPaths = new Set<string>()
+  const usedMountPaths = new Set<string>()
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
-    const { name = '', mountPath = '', mountPropagation = 'None', recursiveReadOnly = 'Disabled' } = mount
-    const reportInMount = createNestedReporter(reportInContainer, 'volumeMounts', String(index))
-    if (!volumes.some((volume) => volume.name === name))
-      reportInMount(notFoundReason(t`volume called "${name}"`), 'name')
-    if (mountPaths.has(mountPath)) reportInMount(t`another volume is already mounted there`, 'mountPath')
-    mountPaths.add(mountPath)
-    if (mount.subPath && mount.subPathExpr) reportInMount(conflictsReason('subPath'), 'subPathExpr')
-    if (mountPropagation === 'Bidirectional' && !container.securityContext?.privileged)
-      reportInMount(requiresConditionReason('privileged: true'), 'mountPropagation')
-    if (recursiveReadOnly !== 'Disabled' && !(mount.readOnly && mountPropagation === 'None'))
-      reportInMount(requiresConditionReason('readOnly: true, mountPropagation: None'), 'recursiveReadOnly')
-  }
-  for (const { name } of container.volumeDevices ?? []) {
-    const volume = volumes.find((candidate) => candidate.name === name)
-    if (!volume?.persistentVolumeClaim && !volume?.ephemeral)
-      reportInContainer(requiresConditionReason('persistentVolumeClaim'), 'volumeDevices')
-    else if (container.volumeMounts?.some((mount) => mount.name === name))
-      reportInContainer(conflictsReason('volumeMounts'), 'volumeDevices')
+    const { name = '', mountPath = '' } = mount
+    const reporter = containerReporter.forField('volumeMounts', index)
+    const hasVolume = volumes.some((volume) => volume.name === name)
+    if (!hasVolume) reporter.reject(notFoundReason(t`volume called "${name}"`), 'name')
+    if (usedMountPaths.has(mountPath))
+      reporter.reject(t`another volume is already mounted there`, 'mountPath')
+    usedMountPaths.add(mountPath)
+    validateMountOptions(mount, container, reporter)
   }
 }
 
-function checkHandler(handler: Readonly<Record<string, unknown>>, reportFault: ReportFault): void {
-  const commonHandlerKinds = ['exec', 'httpGet', 'tcpSocket', 'grpc']
-  if ([...commonHandlerKinds, 'sleep'].filter((name) => handler[name]).length !== 1)
-    reportFault(exactlyOneReason(commonHandlerKinds))
+function validateMountOptions(
+  mount: ApiServerDecoded<Core.VolumeMount>,
+  container: Container,
+  reporter: FaultReporter,
+): void {
+  const { mountPropagation = 'None', recursiveReadOnly = 'Disabled' } = mount
+  if (mount.subPath && mount.subPathExpr) reporter.reject(conflictsReason('subPath'), 'subPathExpr')
+  if (mountPropagation === 'Bidirectional' && !container.securityContext?.privileged) {
+    reporter.reject(requiresConditionReason('privileged: true'), 'mountPropagation')
+  }
+  const canBeRecursivelyReadOnly = mount.readOnly && mountPropagation === 'None'
+  if (recursiveReadOnly !== 'Disabled' && !canBeRecursivelyReadOnly) {
+    reporter.reject(requiresConditionReason('readOnly: true, mountPropagation: None'), 'recursiveReadOnly')
+  }
 }
 
-/** The fields of a pod that a variable can read, such as `metadata.labels['app']` or `status.podIP`. */
-const envFieldPathPattern =
-  /^(metadata\.(name|namespace|uid|(labels|annotations)\['.*'\])|spec\.(nodeName|host|serviceAccountName)|status\.(hostIPs?|podIPs?))$/
+function validateVolumeDevices(container: Container, volumes: Volumes, reporter: FaultReporter): void {
+  for (const device of container.volumeDevices ?? []) {
+    const volume = volumes.find(({ name }) => name === device.name)
+    const isBackedByClaim = Boolean(volume?.persistentVolumeClaim || volume?.ephemeral)
+    const isAlsoMounted = container.volumeMounts?.some(({ name }) => name === device.name)
+    if (!isBackedByClaim) {
+      reporter.reject(requiresConditionReason('persistentVolumeClaim'), 'volumeDevices')
+    } else if (isAlsoMounted) {
+      reporter.reject(conflictsReason('volumeMounts'), 'volumeDevices')
+    }
+  }
+}
 
-export const containerChecksByType: ChecksByType = {
-  Probe: checkHandler,
-  LifecycleHandler: checkHandler,
-  SecurityContext(
-    { allowPrivilegeEscalation, privileged, capabilities }: ApiServerDecoded<Core.SecurityContext>,
-    reportFault,
-  ) {
-    if (allowPrivilegeEscalation !== false) return
-    if (privileged) reportFault(conflictsReason('allowPrivilegeEscalation: false'), 'privileged')
-    if (capabilities?.add?.includes('CAP_SYS_ADMIN'))
-      reportFault(conflictsReason('allowPrivilegeEscalation: false'), 'capabilities')
-  },
-  EnvVar({ value, valueFrom }: ApiServerDecoded<Core.EnvVar>, reportFault) {
-    if (!valueFrom) return
-    const sourceCount = Object.keys(valueFrom).length
-    if (sourceCount !== 1)
-      reportFault(
-        exactlyOneReason(['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef']),
-        'valueFrom',
-      )
-    else if (value) reportFault(conflictsReason('value'), 'valueFrom')
-    const path = valueFrom.fieldRef?.fieldPath
-    if (path && !envFieldPathPattern.test(path))
-      reportFault(t`pods have no field "${path}" for variables`, 'valueFrom', 'fieldRef')
-  },
-  EnvFromSource({ configMapRef, secretRef }: ApiServerDecoded<Core.EnvFromSource>, reportFault) {
-    const hasBothOrNeither = Boolean(configMapRef) === Boolean(secretRef)
-    if (hasBothOrNeither) reportFault(exactlyOneReason(['configMapRef', 'secretRef']))
-  },
-  ResourceFieldSelector(
-    { resource = '', divisor = 0n }: { readonly resource?: string; readonly divisor?: bigint },
-    reportFault,
-  ) {
-    if (divisor !== 0n && !isValidResourceDivisor(divisor, resource.endsWith('.cpu')))
-      reportFault(allowedValuesReason(['1', '1Ki', '1Mi', '1Gi']), 'divisor')
-    if (resource && !/^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.*)$/.test(resource))
-      reportFault(
-        allowedValuesReason(['limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory']),
-        'resource',
-      )
-  },
+/**
+ * A probe or lifecycle hook needs exactly one action. The message leaves out `sleep`, which only hooks have.
+ */
+function validateHandler(handler: UntypedStruct, reporter: FaultReporter): void {
+  const commonActions = ['exec', 'httpGet', 'tcpSocket', 'grpc']
+  const usedActions = [...commonActions, 'sleep'].filter((action) => handler[action])
+  if (usedActions.length !== 1) reporter.reject(exactlyOneReason(commonActions))
+}
+
+function validatePrivilegeEscalation(
+  securityContext: ApiServerDecoded<Core.SecurityContext>,
+  reporter: FaultReporter,
+): void {
+  if (securityContext.allowPrivilegeEscalation !== false) return
+  if (securityContext.privileged) {
+    reporter.reject(conflictsReason('allowPrivilegeEscalation: false'), 'privileged')
+  }
+  if (securityContext.capabilities?.add?.includes('CAP_SYS_ADMIN')) {
+    reporter.reject(conflictsReason('allowPrivilegeEscalation: false'), 'capabilities')
+  }
+}
+
+function validateEnvValueSource(
+  { value, valueFrom }: ApiServerDecoded<Core.EnvVar>,
+  reporter: FaultReporter,
+): void {
+  if (!valueFrom) return
+  const sourceCount = Object.keys(valueFrom).length
+  if (sourceCount !== 1) {
+    const sourceFields = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef']
+    reporter.reject(exactlyOneReason(sourceFields), 'valueFrom')
+  } else if (value) {
+    reporter.reject(conflictsReason('value'), 'valueFrom')
+  }
+  const fieldPath = valueFrom.fieldRef?.fieldPath
+  if (fieldPath && !envFieldPathPattern.test(fieldPath)) {
+    reporter.reject(t`pods have no field "${fieldPath}" for variables`, 'valueFrom', 'fieldRef')
+  }
+}
+
+function validateEnvFromSource(
+  { configMapRef, secretRef }: ApiServerDecoded<Core.EnvFromSource>,
+  reporter: FaultReporter,
+): void {
+  if (!isExactlyOneSet(configMapRef, secretRef))
+    reporter.reject(exactlyOneReason(['configMapRef', 'secretRef']))
+}
+
+function validateExposedResource(
+  { resource = '', divisor = 0n }: { readonly resource?: string; readonly divisor?: bigint },
+  reporter: FaultReporter,
+): void {
+  if (divisor !== 0n && !isValidResourceDivisor(divisor, resource)) {
+    reporter.reject(allowedValuesReason(['1', '1Ki', '1Mi', '1Gi']), 'divisor')
+  }
+  if (resource && !exposableResourcePattern.test(resource)) {
+    const commonResources = ['limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory']
+    reporter.reject(allowedValuesReason(commonResources), 'resource')
+  }
 }

@@ -8,6 +8,7 @@ import {
   checkEnvVariableName,
   checkProjectedFilePath,
   type FormatCheck,
+  type ValidationContext,
   checkHeaderName,
   checkHostNameFormat,
   checkMetadataKeyInFieldPath,
@@ -26,28 +27,23 @@ import {
   checkDnsSubdomain,
   checkSysctlName,
 } from './formats.ts'
-import { tooLongReason } from './reasons.ts'
+import { tooLongReason, type Reason } from './reasons.ts'
 
 // Maps fields of Kubernetes types, written as `Type.field`, to the check of their format. A check returns the
-// reason why a value is invalid, or '' if it is valid. It applies only to values that are present and not
-// empty. `kube` is the Kubernetes minor version: 34 for 1.34.
+// reason why a value is invalid, or '' if it is valid. It is not called for a missing value, and for '' or 0
+// only if the field is a pointer in Go.
+
+/** The value is declared as `never` so that one table can hold checks of strings, numbers and lists. */
+type AnyFormatCheck = FormatCheck<never>
+type ChecksByField = Readonly<Record<string, AnyFormatCheck>>
+type TextCheck = (text: string) => Reason
 
 const maxInt32 = 2_147_483_647
-const nonNegative = createRangeCheck(0)
-const userOrGroupId = createRangeCheck(0, maxInt32)
-const fileMode = createRangeCheck(0, 0o777)
-const allowEmpty =
-  (format: (text: string) => string) =>
-  (text: string): string =>
-    text === '' ? '' : format(text)
-const limitLength =
-  (maxLength: number, format: (text: string) => string) =>
-  (text: string): string =>
-    text.length > maxLength ? tooLongReason(maxLength) : format(text)
+const checkNonNegative = createRangeCheck(0)
+const checkUserOrGroupId = createRangeCheck(0, maxInt32)
+const checkFileMode = createRangeCheck(0, 0o777)
 
-type FormatsByField = Readonly<Record<string, FormatCheck<never>>>
-
-const podFormats: FormatsByField = {
+const podChecks: ChecksByField = {
   'PodSpec.serviceAccountName': checkDnsSubdomain,
   'PodSpec.priorityClassName': checkDnsSubdomain,
   'PodSpec.runtimeClassName': checkDnsSubdomain,
@@ -60,10 +56,11 @@ const podFormats: FormatsByField = {
   'PodOS.name': createEnumCheck('linux', 'windows'),
   'PodReadinessGate.conditionType': checkLabelKeyFormat,
   'PodSchedulingGate.name': checkLabelKeyFormat,
-  'PodSecurityContext.fsGroup': userOrGroupId,
-  'PodSecurityContext.runAsUser': userOrGroupId,
-  'PodSecurityContext.runAsGroup': userOrGroupId,
-  'PodSecurityContext.supplementalGroups': createListCheck(userOrGroupId),
+  'PodSecurityContext.fsGroup': checkUserOrGroupId,
+  'PodSecurityContext.runAsUser': checkUserOrGroupId,
+  'PodSecurityContext.runAsGroup': checkUserOrGroupId,
+  'PodSecurityContext.supplementalGroups': createListCheck(checkUserOrGroupId),
+  // The other value, MountOption, needs a feature gate.
   'PodSecurityContext.seLinuxChangePolicy': createEnumCheck('Recursive'),
   'SeccompProfile.localhostProfile': checkRelativePath,
   'Sysctl.name': checkSysctlName,
@@ -81,16 +78,14 @@ const podFormats: FormatsByField = {
   'TopologySpreadConstraint.minDomains': createRangeCheck(1),
 }
 
-const containerFormats: FormatsByField = {
+const containerChecks: ChecksByField = {
   'Container.name': checkDnsLabel,
-  // Kubernetes 1.34 removes other values instead of rejecting them.
-  'Container.restartPolicy': (text: string, { kubeMinor }) =>
-    kubeMinor === 34 ? '' : createEnumCheck('Always', 'Never', 'OnFailure')(text),
+  'Container.restartPolicy': checkContainerRestartPolicy,
   'ContainerPort.name': checkPortName,
   'ContainerPort.containerPort': checkPortNumber,
   'ContainerPort.hostPort': checkPortNumber,
-  'SecurityContext.runAsUser': userOrGroupId,
-  'SecurityContext.runAsGroup': userOrGroupId,
+  'SecurityContext.runAsUser': checkUserOrGroupId,
+  'SecurityContext.runAsGroup': checkUserOrGroupId,
   'EnvVar.name': checkEnvVariableName,
   'EnvFromSource.prefix': checkEnvVariableName,
   'ConfigMapKeySelector.key': checkDataKeyFormat,
@@ -102,11 +97,11 @@ const containerFormats: FormatsByField = {
   'ObjectFieldSelector.apiVersion': createEnumCheck('v1'),
   'ObjectFieldSelector.fieldPath': checkMetadataKeyInFieldPath,
   'ContainerResizePolicy.resourceName': createEnumCheck('cpu', 'memory'),
-  'Probe.initialDelaySeconds': nonNegative,
-  'Probe.timeoutSeconds': nonNegative,
-  'Probe.periodSeconds': nonNegative,
-  'Probe.successThreshold': nonNegative,
-  'Probe.failureThreshold': nonNegative,
+  'Probe.initialDelaySeconds': checkNonNegative,
+  'Probe.timeoutSeconds': checkNonNegative,
+  'Probe.periodSeconds': checkNonNegative,
+  'Probe.successThreshold': checkNonNegative,
+  'Probe.failureThreshold': checkNonNegative,
   'Probe.terminationGracePeriodSeconds': createRangeCheck(1),
   'HTTPGetAction.port': checkPortNumberOrName,
   'TCPSocketAction.port': checkPortNumberOrName,
@@ -114,17 +109,17 @@ const containerFormats: FormatsByField = {
   'HTTPHeader.name': checkHeaderName,
 }
 
-const volumeFormats: FormatsByField = {
+const volumeChecks: ChecksByField = {
   'Volume.name': checkDnsLabel,
   'VolumeMount.subPath': checkRelativePath,
   'VolumeMount.subPathExpr': checkRelativePath,
   'VolumeDevice.devicePath': checkNoParentFolder,
-  'SecretVolumeSource.defaultMode': fileMode,
-  'ConfigMapVolumeSource.defaultMode': fileMode,
-  'DownwardAPIVolumeSource.defaultMode': fileMode,
-  'ProjectedVolumeSource.defaultMode': fileMode,
-  'KeyToPath.mode': fileMode,
-  'DownwardAPIVolumeFile.mode': fileMode,
+  'SecretVolumeSource.defaultMode': checkFileMode,
+  'ConfigMapVolumeSource.defaultMode': checkFileMode,
+  'DownwardAPIVolumeSource.defaultMode': checkFileMode,
+  'ProjectedVolumeSource.defaultMode': checkFileMode,
+  'KeyToPath.mode': checkFileMode,
+  'DownwardAPIVolumeFile.mode': checkFileMode,
   'KeyToPath.path': checkProjectedFilePath,
   'DownwardAPIVolumeFile.path': checkProjectedFilePath,
   'ServiceAccountTokenProjection.path': checkProjectedFilePath,
@@ -138,27 +133,26 @@ const volumeFormats: FormatsByField = {
   'TypedObjectReference.namespace': allowEmpty(checkDnsLabel),
 }
 
-const workloadFormats: FormatsByField = {
-  'StatefulSetSpec.replicas': nonNegative,
-  'StatefulSetSpec.minReadySeconds': nonNegative,
+const workloadChecks: ChecksByField = {
+  'StatefulSetSpec.replicas': checkNonNegative,
+  'StatefulSetSpec.minReadySeconds': checkNonNegative,
   'StatefulSetSpec.serviceName': checkDnsLabel,
-  'StatefulSetOrdinals.start': nonNegative,
-  'RollingUpdateStatefulSetStrategy.partition': nonNegative,
-  'DeploymentSpec.replicas': nonNegative,
-  'DeploymentSpec.minReadySeconds': nonNegative,
-  'DeploymentSpec.revisionHistoryLimit': nonNegative,
+  'StatefulSetOrdinals.start': checkNonNegative,
+  'RollingUpdateStatefulSetStrategy.partition': checkNonNegative,
+  'DeploymentSpec.replicas': checkNonNegative,
+  'DeploymentSpec.minReadySeconds': checkNonNegative,
+  'DeploymentSpec.revisionHistoryLimit': checkNonNegative,
   'RollingUpdateDeployment.maxSurge': checkCountOrPercentage,
   'RollingUpdateDeployment.maxUnavailable': checkCountOrMax100Percent,
   'PodDisruptionBudgetSpec.minAvailable': checkCountOrMax100Percent,
   'PodDisruptionBudgetSpec.maxUnavailable': checkCountOrMax100Percent,
   'LeaseSpec.leaseDurationSeconds': createRangeCheck(1),
-  'LeaseSpec.leaseTransitions': nonNegative,
+  'LeaseSpec.leaseTransitions': checkNonNegative,
 }
 
-const networkFormats: FormatsByField = {
+const networkChecks: ChecksByField = {
   'ServiceSpec.ipFamilies': createListCheck(createEnumCheck('IPv4', 'IPv6')),
-  'ServiceSpec.trafficDistribution': (text: string, { kubeMinor }) =>
-    createEnumCheck('PreferClose', ...(kubeMinor >= 34 ? ['PreferSameZone', 'PreferSameNode'] : []))(text),
+  'ServiceSpec.trafficDistribution': checkTrafficDistribution,
   'ServicePort.name': checkDnsLabel,
   'ServicePort.port': checkPortNumber,
   'ServicePort.targetPort': checkPortNumberOrName,
@@ -170,23 +164,21 @@ const networkFormats: FormatsByField = {
   'NetworkPolicySpec.policyTypes': createListCheck(createEnumCheck('Ingress', 'Egress')),
 }
 
-const accessFormats: FormatsByField = {
-  'RoleRef.kind': (text: string, { isNamespaced }) =>
-    createEnumCheck(...(isNamespaced ? ['Role'] : []), 'ClusterRole')(text),
+const rbacChecks: ChecksByField = {
+  'RoleRef.kind': checkBoundRoleKind,
   'Subject.kind': createEnumCheck('ServiceAccount', 'User', 'Group'),
 }
 
-const fieldFormats: FormatsByField = {
-  ...podFormats,
-  ...containerFormats,
-  ...volumeFormats,
-  ...workloadFormats,
-  ...networkFormats,
-  ...accessFormats,
+const checksByField: ChecksByField = {
+  ...podChecks,
+  ...containerChecks,
+  ...volumeChecks,
+  ...workloadChecks,
+  ...networkChecks,
+  ...rbacChecks,
 }
 
-/** Required fields whose empty value is valid. */
-const mayBeEmpty = new Set([
+const requiredFieldsThatMayBeEmpty = new Set([
   'HTTPHeader.value',
   'ISCSIVolumeSource.lun',
   'LimitRangeSpec.limits',
@@ -214,11 +206,13 @@ const implicitlyRequiredFields: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Lists the fields of a type that must be present and not empty. */
-export const listRequiredFields = memoizePerObject(({ name, fields }: KubernetesType): readonly string[] => {
-  const requiredFields = Object.entries(fields ?? {})
-    .filter(([field, type]) => parseKubernetesType(type).isRequired && !mayBeEmpty.has(`${name}.${field}`))
-    .map(([field]) => field)
-  return [...requiredFields, ...(implicitlyRequiredFields[name] ?? [])]
+export const listRequiredFields = memoizePerObject((structType: KubernetesType): readonly string[] => {
+  const requiredFields: string[] = []
+  for (const [field, typeText] of Object.entries(structType.fields ?? {})) {
+    const canBeEmpty = requiredFieldsThatMayBeEmpty.has(`${structType.name}.${field}`)
+    if (parseKubernetesType(typeText).isRequired && !canBeEmpty) requiredFields.push(field)
+  }
+  return [...requiredFields, ...(implicitlyRequiredFields[structType.name] ?? [])]
 })
 
 /**
@@ -226,13 +220,44 @@ export const listRequiredFields = memoizePerObject(({ name, fields }: Kubernetes
  * enumeration.
  */
 export function findFieldFormatCheck(
-  typeName: string,
+  structName: string,
   field: string,
-  { name, item, enumValues }: KubernetesType,
-): FormatCheck<never> | undefined {
-  const explicitCheck = fieldFormats[`${typeName}.${field}`]
+  fieldType: KubernetesType,
+): AnyFormatCheck | undefined {
+  const explicitCheck = checksByField[`${structName}.${field}`]
   if (explicitCheck) return explicitCheck
-  if (enumValues) return createEnumCheck(...enumValues)
-  const itemValues = name === '[]' ? parseKubernetesType(item).enumValues : null
-  return itemValues ? createListCheck(createEnumCheck(...itemValues)) : undefined
+  if (fieldType.enumValues) return createEnumCheck(...fieldType.enumValues)
+  const isList = fieldType.name === '[]'
+  if (!isList) return undefined
+  const itemEnumValues = parseKubernetesType(fieldType.item).enumValues
+  return itemEnumValues ? createListCheck(createEnumCheck(...itemEnumValues)) : undefined
+}
+
+/** Adapts a check to a pointer field in which '' is valid, as in `storageClassName: ''`. */
+function allowEmpty(check: TextCheck): TextCheck {
+  return (text) => (text === '' ? '' : check(text))
+}
+
+function limitLength(maxLength: number, check: TextCheck): TextCheck {
+  return (text) => (text.length > maxLength ? tooLongReason(maxLength) : check(text))
+}
+
+function checkContainerRestartPolicy(policy: string, { kubeMinor }: ValidationContext): Reason {
+  // Kubernetes 1.34 removes other values instead of rejecting them.
+  if (kubeMinor === 34) return ''
+  const checkPolicy = createEnumCheck('Always', 'Never', 'OnFailure')
+  return checkPolicy(policy)
+}
+
+function checkTrafficDistribution(distribution: string, { kubeMinor }: ValidationContext): Reason {
+  const allowedValues = ['PreferClose']
+  if (kubeMinor >= 34) allowedValues.push('PreferSameZone', 'PreferSameNode')
+  const checkDistribution = createEnumCheck(...allowedValues)
+  return checkDistribution(distribution)
+}
+
+/** A RoleBinding can refer to both kinds of roles, and a ClusterRoleBinding only to a ClusterRole. */
+function checkBoundRoleKind(kind: string, { isNamespaced }: ValidationContext): Reason {
+  const checkKind = isNamespaced ? createEnumCheck('Role', 'ClusterRole') : createEnumCheck('ClusterRole')
+  return checkKind(kind)
 }

@@ -1,5 +1,8 @@
+// Tells whether a kind of object exists in an API version, so that a mistake such as a Deployment in `v1` is
+// found.
+
 /**
- * The kinds that the API server of Kubernetes 1.26 and later serves in its built-in groups, separated by
+ * The kinds that the API server of Kubernetes 1.26 and later serves in its most common groups, separated by
  * spaces.
  */
 const kindsByApiVersion: Readonly<Record<string, string>> = {
@@ -14,18 +17,23 @@ const kindsByApiVersion: Readonly<Record<string, string>> = {
   'rbac.authorization.k8s.io/v1': 'ClusterRole ClusterRoleBinding Role RoleBinding',
 }
 
-/** `apps/v1` gives `apps`, and `v1` gives '', the core group. */
-const parseApiGroup = (apiVersion: string): string => apiVersion.replace(/\/?[^/]*$/, '')
+const oldestListedKubeMinor = 26
+
 /** The group `extensions` is built in too, but has no kinds any more. */
-const builtInGroups = new Set([...Object.keys(kindsByApiVersion).map(parseApiGroup), 'extensions'])
+const listedGroups = new Set([...Object.keys(kindsByApiVersion).map(parseApiGroup), 'extensions'])
 
 /**
- * Checks whether the API server may know a kind. Kinds of other groups come from CustomResourceDefinitions,
- * so we assume that they exist.
+ * Returns false only if the API server certainly does not know a kind. For a group that the table does not
+ * list, such as `storage.k8s.io` or that of a CustomResourceDefinition, we assume that the kind exists.
  */
 export function isKindServed(apiVersion: string, kind: string, kubeMinor: number): boolean {
-  const isOlderThanTable = kubeMinor < 26
-  if (isOlderThanTable || !builtInGroups.has(parseApiGroup(apiVersion))) return true
+  const isCoveredByTable = kubeMinor >= oldestListedKubeMinor && listedGroups.has(parseApiGroup(apiVersion))
+  if (!isCoveredByTable) return true
   if (!Object.hasOwn(kindsByApiVersion, apiVersion)) return false
   return (kindsByApiVersion[apiVersion] ?? '').split(' ').includes(kind)
+}
+
+/** `apps/v1` gives `apps`, and `v1` gives '', the core group. */
+function parseApiGroup(apiVersion: string): string {
+  return apiVersion.split('/').slice(0, -1).join('/')
 }

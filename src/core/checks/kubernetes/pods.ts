@@ -1,17 +1,17 @@
 import type * as Core from 'kubernetes-types/core/v1'
-import type { LabelSelector, LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
 import { checkIpAddressFormat } from './addresses.ts'
-import { checkLabels, type ChecksByType, hasDuplicateKeys, type ReportFault } from './checks.ts'
-import { checkContainers, type DecodedPod } from './containers.ts'
-import type { ApiServerDecoded } from './decode.ts'
 import {
-  type ValidationContext,
-  checkLabelKeyFormat,
-  checkLabelValueFormat,
-  checkSearchDomain,
-  checkDnsSubdomain,
-} from './formats.ts'
+  type ChecksByType,
+  findFirstFormatFault,
+  hasDuplicateKeys,
+  isExactlyOneSet,
+  validateLabels,
+} from './checks.ts'
+import { validatePodContainers, type DecodedPod } from './containers.ts'
+import type { ApiServerDecoded } from './decode.ts'
+import type { FaultReporter } from './fault-reporter.ts'
+import { type ValidationContext, checkSearchDomain, checkDnsSubdomain } from './formats.ts'
 import {
   duplicateValueReason,
   exactlyOneReason,
@@ -21,226 +21,176 @@ import {
   requiresConditionReason,
   allowedValuesReason,
 } from './reasons.ts'
-import { checkResources, isHugePagesResource } from './resources.ts'
+import { isHugePagesResource, validatePodOverhead } from './resources.ts'
 
-// Repeats the API server's validation of a pod's spec, including its DNS, scheduling and security. Each
-// method of the table at the end is named after the Kubernetes type that it checks. `reportFault` ignores an
-// empty reason, which means that the value is valid. `kube` is the Kubernetes minor version: 34 for 1.34.
+// Repeats the Kubernetes API server's validation of a pod's spec, including its DNS settings, resources and
+// security.
 
-function checkDns(
-  { dnsPolicy, dnsConfig = {} }: DecodedPod,
-  reportFault: ReportFault,
-  context: ValidationContext,
-): void {
-  const { nameservers = [], searches = [] } = dnsConfig
-  if (dnsPolicy === 'None' && nameservers.length === 0)
-    reportFault(missingCompanionReason('dnsConfig.nameservers'), 'dnsPolicy')
-  if (nameservers.length > 3)
-    reportFault(t`a pod can have at most ${3} name servers`, 'dnsConfig', 'nameservers')
-  reportFault(
-    nameservers.map((text) => checkIpAddressFormat(text, context)).find(Boolean),
-    'dnsConfig',
-    'nameservers',
-  )
-  const searchDomainFault = searches.map((text) => checkSearchDomain(text, context)).find(Boolean)
-  if (searchDomainFault) reportFault(searchDomainFault, 'dnsConfig', 'searches')
-  else if (searches.length > 32 || searches.join(' ').length > 2048)
-    reportFault(t`a pod can have at most ${32} search domains`, 'dnsConfig', 'searches')
+const maxNameServers = 3
+const maxSearchDomains = 32
+const maxSearchListLength = 2048
+
+/** Older versions ignore resource claims unless a feature gate is on. */
+const firstKubeMinorWithResourceClaims = 34
+
+/** Matches a sysctl of the network namespace, such as `net.core.somaxconn`. */
+const networkSysctlPattern = /^net[./]/
+/** Matches a sysctl of the IPC namespace, such as `kernel.shmmax` or `fs.mqueue.msg_max`. */
+const ipcSysctlPattern = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
+
+export const podChecksByType: ChecksByType = {
+  PodSpec: validatePodSpec,
+  SeccompProfile: validateLocalhostProfile,
+  AppArmorProfile: validateAppArmorProfile,
+  PodResourceClaim: validateResourceClaim,
 }
 
-const networkSysctl = /^net[./]/
-const ipcSysctl = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
+function validatePodSpec(pod: DecodedPod, reporter: FaultReporter, context: ValidationContext): void {
+  validatePodContainers(pod, reporter, context)
+  validateNameServers(pod, reporter, context)
+  validateSearchDomains(pod, reporter, context)
+  validateHostNamespaces(pod, reporter)
+  validateSysctls(pod, reporter)
+  validateProcMounts(pod, reporter)
+  validatePodLevelResources(pod, reporter)
+  validateOldServiceAccountField(pod, reporter)
+  if (pod.overhead) validatePodOverhead(pod.overhead, reporter.forField('overhead'))
+  validateLabels(pod.nodeSelector, reporter.forField('nodeSelector'))
+  rejectDuplicateListItems(pod, reporter)
+}
 
-function checkHostNamespaces(pod: DecodedPod, reportFault: ReportFault): void {
-  const sysctls = pod.securityContext?.sysctls ?? []
-  if (pod.hostUsers === false)
-    for (const key of ['hostNetwork', 'hostPID', 'hostIPC'] as const)
-      if (pod[key]) reportFault(conflictsReason('hostUsers: false'), key)
-  if (pod.hostPID && pod.shareProcessNamespace)
-    reportFault(conflictsReason('hostPID: true'), 'shareProcessNamespace')
-  if (hasDuplicateKeys(sysctls, ({ name }) => name))
-    reportFault(duplicateValueReason(), 'securityContext', 'sysctls')
-  for (const { name = '' } of sysctls) {
-    if (pod.hostNetwork && networkSysctl.test(name))
-      reportFault(conflictsReason('hostNetwork: true'), 'securityContext', 'sysctls')
-    if (pod.hostIPC && ipcSysctl.test(name))
-      reportFault(conflictsReason('hostIPC: true'), 'securityContext', 'sysctls')
+function validateNameServers(pod: DecodedPod, reporter: FaultReporter, context: ValidationContext): void {
+  const addresses = pod.dnsConfig?.nameservers ?? []
+  if (pod.dnsPolicy === 'None' && addresses.length === 0) {
+    reporter.reject(missingCompanionReason('dnsConfig.nameservers'), 'dnsPolicy')
   }
-  const allContainers = [...(pod.containers ?? []), ...(pod.initContainers ?? [])]
-  if (
-    pod.hostUsers !== false &&
-    allContainers.some((container) => container.securityContext?.procMount === 'Unmasked')
-  )
-    reportFault(t`procMount: Unmasked is only possible with hostUsers: false`, 'containers')
+  if (addresses.length > maxNameServers) {
+    reporter.reject(t`a pod can have at most ${maxNameServers} name servers`, 'dnsConfig', 'nameservers')
+  }
+  const formatFault = findFirstFormatFault(addresses, (address) => checkIpAddressFormat(address, context))
+  reporter.rejectIfInvalid(formatFault, 'dnsConfig', 'nameservers')
 }
 
-function checkPodResources({ resources = {}, containers = [] }: DecodedPod, reportFault: ReportFault): void {
-  const { limits = {}, requests = {} } = resources
-  for (const [list, map] of Object.entries({ limits, requests }))
-    for (const [name, amount] of Object.entries(map)) {
-      if (!['cpu', 'memory'].includes(name) && !isHugePagesResource(name))
-        reportFault(allowedValuesReason(['cpu', 'memory']), 'resources', list, name)
-      const totalRequest = containers.reduce(
-        (sum, container) => sum + (container.resources?.requests?.[name] ?? 0n),
-        0n,
-      )
-      const isTooSmall =
-        list === 'requests'
-          ? totalRequest > amount
-          : containers.some((container) => (container.resources?.limits?.[name] ?? 0n) > amount)
-      if (isTooSmall) reportFault(t`it is less than what the containers need`, 'resources', list, name)
+function validateSearchDomains(pod: DecodedPod, reporter: FaultReporter, context: ValidationContext): void {
+  const domains = pod.dnsConfig?.searches ?? []
+  const formatFault = findFirstFormatFault(domains, (domain) => checkSearchDomain(domain, context))
+  const isListTooLong = domains.length > maxSearchDomains || domains.join(' ').length > maxSearchListLength
+  if (formatFault) {
+    reporter.reject(formatFault, 'dnsConfig', 'searches')
+  } else if (isListTooLong) {
+    reporter.reject(t`a pod can have at most ${maxSearchDomains} search domains`, 'dnsConfig', 'searches')
+  }
+}
+
+function validateHostNamespaces(pod: DecodedPod, reporter: FaultReporter): void {
+  if (pod.hostUsers === false) {
+    for (const field of ['hostNetwork', 'hostPID', 'hostIPC'] as const) {
+      if (pod[field]) reporter.reject(conflictsReason('hostUsers: false'), field)
     }
+  }
+  if (pod.hostPID && pod.shareProcessNamespace) {
+    reporter.reject(conflictsReason('hostPID: true'), 'shareProcessNamespace')
+  }
 }
 
-function checkRequirement(
-  { operator = '', values = [] }: ApiServerDecoded<Core.NodeSelectorRequirement>,
-  reportFault: ReportFault,
-  { allowsFreeTextAffinityValues }: ValidationContext,
+/** A pod must not set a sysctl twice, or in a namespace that it shares with the node. */
+function validateSysctls(pod: DecodedPod, podReporter: FaultReporter): void {
+  const sysctls = pod.securityContext?.sysctls ?? []
+  const reporter = podReporter.forField('securityContext', 'sysctls')
+  if (hasDuplicateKeys(sysctls, ({ name }) => name)) reporter.reject(duplicateValueReason())
+  for (const { name = '' } of sysctls) {
+    if (pod.hostNetwork && networkSysctlPattern.test(name))
+      reporter.reject(conflictsReason('hostNetwork: true'))
+    if (pod.hostIPC && ipcSysctlPattern.test(name)) reporter.reject(conflictsReason('hostIPC: true'))
+  }
+}
+
+function validateProcMounts(
+  { hostUsers, containers = [], initContainers = [] }: DecodedPod,
+  reporter: FaultReporter,
 ): void {
-  if (['In', 'NotIn'].includes(operator) && values.length === 0)
-    reportFault(t`the operator ${operator} needs values`, 'values')
-  else if (operator.includes('Exist') && values.length > 0)
-    reportFault(conflictsReason(`operator: ${operator}`), 'values')
-  else if (['Gt', 'Lt'].includes(operator) && values.length !== 1)
-    reportFault(t`the operator ${operator} needs one value`, 'values')
-  reportFault(allowsFreeTextAffinityValues ? '' : values.map(checkLabelValueFormat).find(Boolean), 'values')
+  if (hostUsers === false) return
+  const allContainers = [...containers, ...initContainers]
+  if (allContainers.some(({ securityContext }) => securityContext?.procMount === 'Unmasked')) {
+    reporter.reject(t`procMount: Unmasked is only possible with hostUsers: false`, 'containers')
+  }
 }
 
 /**
- * Creates the check of `matchLabelKeys` and `mismatchLabelKeys`, for a spread constraint or an affinity term.
+ * The limit of a pod must cover the limit of each container, and its request must cover their requests
+ * together.
  */
-const createLabelKeysCheck =
-  ({ isSpread }: { readonly isSpread: boolean }) =>
-  (
-    term: ApiServerDecoded<Core.PodAffinityTerm>,
-    reportFault: ReportFault,
-    { kubeMinor, podTemplateLabels }: ValidationContext,
-  ): void => {
-    const { matchLabelKeys = [], mismatchLabelKeys = [], labelSelector } = term
-    for (const [field, keys] of Object.entries({ matchLabelKeys, mismatchLabelKeys }))
-      if (keys.length > 0)
-        reportFault(
-          labelSelector
-            ? keys.map(checkLabelKeyFormat).find(Boolean)
-            : requiresConditionReason('labelSelector'),
-          field,
-        )
-    if (matchLabelKeys.some((key) => mismatchLabelKeys.includes(key)))
-      reportFault(conflictsReason('mismatchLabelKeys'), 'matchLabelKeys')
-    const selectorKeys = [
-      ...Object.keys(labelSelector?.matchLabels ?? {}),
-      ...(labelSelector?.matchExpressions ?? []).map(({ key }) => key),
-    ]
-    // The selector may have such a key once, except in a spread constraint before 1.34. If the pods also have
-    // that label, the workload is accepted, but its pods are not created.
-    const maxOccurrences = isSpread && kubeMinor < 34 ? 0 : 1
-    const duplicateReason = t`labelSelector contains the same key`
-    if (matchLabelKeys.some((key) => selectorKeys.filter((other) => other === key).length > maxOccurrences))
-      reportFault(duplicateReason, 'matchLabelKeys')
-    else if (
-      matchLabelKeys.some((key) => selectorKeys.includes(key) && Object.hasOwn(podTemplateLabels, key))
-    )
-      reportFault.pod(duplicateReason, 'matchLabelKeys')
-  }
-
-function checkProfile(
-  { type, localhostProfile }: ApiServerDecoded<Core.SeccompProfile>,
-  reportFault: ReportFault,
+function validatePodLevelResources(
+  { resources = {}, containers = [] }: DecodedPod,
+  reporter: FaultReporter,
 ): void {
-  if (type === 'Localhost' && localhostProfile === undefined)
-    reportFault(missingCompanionReason('localhostProfile'), 'type')
-  if (type !== 'Localhost' && localhostProfile !== undefined)
-    reportFault(requiresConditionReason('type: Localhost'), 'localhostProfile')
+  for (const field of ['limits', 'requests'] as const) {
+    for (const [resourceName, podAmount] of Object.entries(resources[field] ?? {})) {
+      const amountReporter = reporter.forField('resources', field, resourceName)
+      const isSupported = ['cpu', 'memory'].includes(resourceName) || isHugePagesResource(resourceName)
+      if (!isSupported) amountReporter.reject(allowedValuesReason(['cpu', 'memory']))
+      const containerAmounts = containers.map(
+        (container) => container.resources?.[field]?.[resourceName] ?? 0n,
+      )
+      const isTooSmall =
+        field === 'limits'
+          ? containerAmounts.some((amount) => amount > podAmount)
+          : containerAmounts.reduce((sum, amount) => sum + amount, 0n) > podAmount
+      if (isTooSmall) amountReporter.reject(t`it is less than what the containers need`)
+    }
+  }
 }
 
-const isNodeNameRequirement = ({
-  key,
-  operator = '',
-  values,
-}: ApiServerDecoded<Core.NodeSelectorRequirement>): boolean =>
-  key === 'metadata.name' && operator.endsWith('In') && values?.length === 1
+/** `serviceAccount` is the old name of `serviceAccountName`, and counts only without it. */
+function validateOldServiceAccountField(pod: DecodedPod, reporter: FaultReporter): void {
+  if (pod.serviceAccount && !pod.serviceAccountName) {
+    reporter.rejectIfInvalid(checkDnsSubdomain(pod.serviceAccount), 'serviceAccount')
+  }
+}
 
-export const podChecksByType: ChecksByType = {
-  PodSpec(pod: DecodedPod, reportFault, context) {
-    checkContainers(pod, reportFault, context)
-    checkDns(pod, reportFault, context)
-    checkHostNamespaces(pod, reportFault)
-    checkPodResources(pod, reportFault)
-    // `serviceAccount` is the old name of `serviceAccountName`, and counts only without it.
-    const account = pod.serviceAccountName ? '' : pod.serviceAccount
-    if (account) reportFault(checkDnsSubdomain(account), 'serviceAccount')
-    // The overhead is checked like limits. This reporter replaces `limits` in the path with `overhead`.
-    const reportInOverhead = (reason: string | undefined, _list = '', ...path: readonly string[]): void =>
-      reportFault(reason, 'overhead', ...path)
-    if (pod.overhead)
-      checkResources(
-        { limits: pod.overhead },
-        Object.assign(reportInOverhead, { pod: reportInOverhead }),
-        context,
-      )
-    checkLabels(pod.nodeSelector, reportFault, 'nodeSelector')
-    if (hasDuplicateKeys(pod.volumes ?? [], (volume) => volume?.name))
-      reportFault(duplicateValueReason(), 'volumes')
-    if (hasDuplicateKeys(pod.schedulingGates ?? [], ({ name }) => name))
-      reportFault(duplicateValueReason(), 'schedulingGates')
-    const spreadConstraints = pod.topologySpreadConstraints ?? []
-    if (
-      hasDuplicateKeys(
-        spreadConstraints,
-        (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
-      )
-    )
-      reportFault(duplicateValueReason(), 'topologySpreadConstraints')
-  },
-  SeccompProfile: checkProfile,
-  AppArmorProfile(profile: ApiServerDecoded<Core.AppArmorProfile>, reportFault) {
-    checkProfile(profile, reportFault)
-    if (profile.type === 'Localhost' && profile.localhostProfile === '')
-      reportFault(requiredValueReason(), 'localhostProfile')
-  },
-  PodResourceClaim(
-    { resourceClaimName, resourceClaimTemplateName }: Readonly<Record<string, string>>,
-    reportFault,
-    { kubeMinor },
-  ) {
-    // Older versions ignore claims unless a feature gate is on.
-    if (kubeMinor >= 34 && Boolean(resourceClaimName) === Boolean(resourceClaimTemplateName))
-      reportFault(exactlyOneReason(['resourceClaimName', 'resourceClaimTemplateName']))
-  },
-  LabelSelector({ matchLabels }: ApiServerDecoded<LabelSelector>, reportFault) {
-    checkLabels(matchLabels, reportFault, 'matchLabels')
-  },
-  LabelSelectorRequirement: (entry: ApiServerDecoded<LabelSelectorRequirement>, reportFault, context) =>
-    checkRequirement(entry, reportFault, { ...context, allowsFreeTextAffinityValues: false }),
-  NodeSelectorRequirement: checkRequirement,
-  NodeSelectorTerm({ matchFields = [] }: ApiServerDecoded<Core.NodeSelectorTerm>, reportFault) {
-    if (!matchFields.every(isNodeNameRequirement))
-      reportFault(t`only metadata.name with one value is possible`, 'matchFields')
-    else
-      reportFault(
-        matchFields.flatMap(({ values = [] }) => values.map(checkDnsSubdomain)).find(Boolean),
-        'matchFields',
-      )
-  },
-  PodAffinityTerm: createLabelKeysCheck({ isSpread: false }),
-  TopologySpreadConstraint(
-    constraint: ApiServerDecoded<Core.TopologySpreadConstraint>,
-    reportFault,
-    context,
-  ) {
-    createLabelKeysCheck({ isSpread: true })(constraint, reportFault, context)
-    if ((constraint.maxSkew ?? 0) < 0) reportFault(t`it must not be negative`, 'maxSkew')
-    if (constraint.minDomains !== undefined && constraint.whenUnsatisfiable !== 'DoNotSchedule')
-      reportFault(requiresConditionReason('whenUnsatisfiable: DoNotSchedule'), 'minDomains')
-  },
-  Toleration(
-    { key = '', operator = '', value = '', effect, tolerationSeconds }: ApiServerDecoded<Core.Toleration>,
-    reportFault,
-  ) {
-    if (operator === 'Exists' && value) reportFault(conflictsReason('operator: Exists'), 'value')
-    else reportFault(checkLabelValueFormat(value), 'value')
-    if (!key && operator !== 'Exists') reportFault(t`without a key, the operator must be Exists`, 'operator')
-    if (tolerationSeconds !== undefined && effect !== 'NoExecute')
-      reportFault(requiresConditionReason('effect: NoExecute'), 'tolerationSeconds')
-  },
+function rejectDuplicateListItems(pod: DecodedPod, reporter: FaultReporter): void {
+  const { volumes = [], schedulingGates = [], topologySpreadConstraints = [] } = pod
+  if (hasDuplicateKeys(volumes, (volume) => volume?.name)) reporter.reject(duplicateValueReason(), 'volumes')
+  if (hasDuplicateKeys(schedulingGates, ({ name }) => name)) {
+    reporter.reject(duplicateValueReason(), 'schedulingGates')
+  }
+  const hasDuplicateConstraint = hasDuplicateKeys(
+    topologySpreadConstraints,
+    (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
+  )
+  if (hasDuplicateConstraint) reporter.reject(duplicateValueReason(), 'topologySpreadConstraints')
+}
+
+/** In a seccomp or AppArmor profile, `type: Localhost` and `localhostProfile` need each other. */
+function validateLocalhostProfile(
+  { type, localhostProfile }: ApiServerDecoded<Core.SeccompProfile>,
+  reporter: FaultReporter,
+): void {
+  if (type === 'Localhost' && localhostProfile === undefined) {
+    reporter.reject(missingCompanionReason('localhostProfile'), 'type')
+  }
+  if (type !== 'Localhost' && localhostProfile !== undefined) {
+    reporter.reject(requiresConditionReason('type: Localhost'), 'localhostProfile')
+  }
+}
+
+function validateAppArmorProfile(
+  profile: ApiServerDecoded<Core.AppArmorProfile>,
+  reporter: FaultReporter,
+): void {
+  validateLocalhostProfile(profile, reporter)
+  if (profile.type === 'Localhost' && profile.localhostProfile === '') {
+    reporter.reject(requiredValueReason(), 'localhostProfile')
+  }
+}
+
+function validateResourceClaim(
+  { resourceClaimName, resourceClaimTemplateName }: Readonly<Record<string, string>>,
+  reporter: FaultReporter,
+  { kubeMinor }: ValidationContext,
+): void {
+  if (kubeMinor < firstKubeMinorWithResourceClaims) return
+  if (!isExactlyOneSet(resourceClaimName, resourceClaimTemplateName)) {
+    reporter.reject(exactlyOneReason(['resourceClaimName', 'resourceClaimTemplateName']))
+  }
 }

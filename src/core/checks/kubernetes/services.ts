@@ -2,8 +2,9 @@ import type { Service, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1
 import { t } from '../../../i18n/index.ts'
 import { isLocalAddress, parseIpAddress } from '../../text/formats/ip.ts'
 import { checkIpAddressFormat, checkCidrFormat } from './addresses.ts'
-import { checkLabels, type ChecksByType, hasDuplicateKeys, type ReportFault } from './checks.ts'
+import { type ChecksByType, findFirstFormatFault, hasDuplicateKeys, validateLabels } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
+import type { FaultReporter } from './fault-reporter.ts'
 import {
   type ValidationContext,
   checkLabelKeyFormat,
@@ -17,161 +18,242 @@ import {
   requiresConditionReason,
 } from './reasons.ts'
 
-// Repeats the API server's validation of Services: their addresses, ports and load balancer settings.
-// `reportFault` ignores an empty reason, which means that the value is valid.
+// Repeats the Kubernetes API server's validation of Services: their addresses, ports and load balancer
+// settings.
 
-const listClusterIps = ({ clusterIP, clusterIPs }: ApiServerDecoded<ServiceSpec>): readonly string[] =>
-  clusterIPs ?? (clusterIP ? [clusterIP] : [])
+type Spec = ApiServerDecoded<ServiceSpec>
+type Port = ApiServerDecoded<ServicePort>
 
-function checkExternalName(spec: ApiServerDecoded<ServiceSpec>, reportFault: ReportFault): void {
-  const { externalName = '', ipFamilies = [], ipFamilyPolicy } = spec
+const sourceRangesAnnotationKey = 'service.beta.kubernetes.io/load-balancer-source-ranges'
+const oneDaySeconds = 86_400
+const checkAffinityTimeout = createRangeCheck(1, oneDaySeconds)
+const checkNodePort = createRangeCheck(30_000, 32_767)
+
+export const serviceChecksByType: ChecksByType = {
+  ServiceSpec: validateServiceSpec,
+  Service: validateSourceRangesAnnotation,
+}
+
+function validateServiceSpec(spec: Spec, reporter: FaultReporter, context: ValidationContext): void {
+  validateTypeRequirements(spec, reporter)
+  if (getServiceType(spec) === 'ExternalName') {
+    validateExternalName(spec, reporter)
+  } else {
+    validateClusterIps(spec, reporter, context)
+    validateIpFamilies(spec, reporter)
+  }
+  validateLabels(spec.selector, reporter.forField('selector'))
+  validatePorts(spec, reporter)
+  validateExternalTraffic(spec, reporter)
+  validateLoadBalancerFields(spec, reporter, context)
+  validateSessionAffinity(spec, reporter)
+  validateExternalIps(spec, reporter, context)
+}
+
+function getServiceType(spec: Spec): string {
+  return spec.type || 'ClusterIP'
+}
+
+function listClusterIps({ clusterIP, clusterIPs }: Spec): readonly string[] {
+  if (clusterIPs) return clusterIPs
+  return clusterIP ? [clusterIP] : []
+}
+
+function isHeadless(spec: Spec): boolean {
+  return listClusterIps(spec)[0] === 'None'
+}
+
+/** The type of a Service decides whether it needs ports, and whether it can be headless. */
+function validateTypeRequirements(spec: Spec, reporter: FaultReporter): void {
+  const { ports = [] } = spec
+  const type = getServiceType(spec)
+  const arePortsOptional = type === 'ExternalName' || (type === 'ClusterIP' && isHeadless(spec))
+  if (ports.length === 0 && !arePortsOptional) reporter.reject(requiredValueReason(), 'ports')
+  const needsClusterIp = type === 'LoadBalancer' || type === 'NodePort'
+  if (needsClusterIp && isHeadless(spec)) reporter.reject(conflictsReason(`type: ${type}`), 'clusterIP')
+}
+
+function validateExternalName(spec: Spec, reporter: FaultReporter): void {
+  const { externalName, ipFamilies = [], ipFamilyPolicy } = spec
   const conflictReason = conflictsReason('type: ExternalName')
-  if (listClusterIps(spec).length > 0) reportFault(conflictReason, 'clusterIP')
-  if (ipFamilies.length > 0) reportFault(conflictReason, 'ipFamilies')
-  if (ipFamilyPolicy !== undefined) reportFault(conflictReason, 'ipFamilyPolicy')
-  reportFault(
-    externalName ? checkDnsSubdomain(externalName.replace(/\.$/, '')) : requiredValueReason(),
-    'externalName',
+  if (listClusterIps(spec).length > 0) reporter.reject(conflictReason, 'clusterIP')
+  if (ipFamilies.length > 0) reporter.reject(conflictReason, 'ipFamilies')
+  if (ipFamilyPolicy !== undefined) reporter.reject(conflictReason, 'ipFamilyPolicy')
+  if (!externalName) {
+    reporter.reject(requiredValueReason(), 'externalName')
+    return
+  }
+  const nameWithoutFinalDot = externalName.replace(/\.$/, '')
+  reporter.rejectIfInvalid(checkDnsSubdomain(nameWithoutFinalDot), 'externalName')
+}
+
+function validateClusterIps(spec: Spec, reporter: FaultReporter, context: ValidationContext): void {
+  const clusterIps = listClusterIps(spec)
+  if (clusterIps.length > 0 && clusterIps[0] !== (spec.clusterIP ?? '')) {
+    reporter.reject(t`clusterIP must be set to the first of clusterIPs`, 'clusterIPs')
+  }
+  // A headless Service has only the entry `None`. Any other has at most one address of each family.
+  const maxEntryCount = isHeadless(spec) ? 1 : 2
+  const addresses = isHeadless(spec) ? clusterIps.slice(1) : clusterIps
+  const formatFault = findFirstFormatFault(addresses, (address) => checkIpAddressFormat(address, context))
+  const addressField = spec.clusterIPs ? 'clusterIPs' : 'clusterIP'
+  if (formatFault) {
+    reporter.reject(formatFault, addressField)
+  } else if (clusterIps.length > maxEntryCount) {
+    reporter.reject(t`there are too many addresses`, 'clusterIPs')
+  } else if (!matchesIpFamilies(addresses, spec.ipFamilies ?? [])) {
+    reporter.reject(t`the addresses do not match ipFamilies`, addressField)
+  }
+}
+
+/** Each address must belong to the family at the same position, if one is given there. */
+function matchesIpFamilies(addresses: readonly string[], ipFamilies: readonly string[]): boolean {
+  return addresses.every((address, index) => {
+    const expectedFamily = ipFamilies[index]
+    const actualFamily = address.includes(':') ? 'IPv6' : 'IPv4'
+    return !expectedFamily || expectedFamily === actualFamily
+  })
+}
+
+function validateIpFamilies(spec: Spec, reporter: FaultReporter): void {
+  const { ipFamilies = [] } = spec
+  if (hasDuplicateKeys(ipFamilies, (family) => family)) reporter.reject(duplicateValueReason(), 'ipFamilies')
+  if (!isSingleStack(spec)) return
+  const dualStackReason = requiresConditionReason('ipFamilyPolicy: PreferDualStack')
+  if (ipFamilies.length > 1) {
+    reporter.reject(dualStackReason, 'ipFamilies')
+  } else if (listClusterIps(spec).length > 1) {
+    reporter.reject(dualStackReason, 'clusterIPs')
+  }
+}
+
+/** The default policy is SingleStack, except for a headless Service without a selector. */
+function isSingleStack(spec: Spec): boolean {
+  if (spec.ipFamilyPolicy !== undefined) return spec.ipFamilyPolicy === 'SingleStack'
+  const isHeadlessWithoutSelector = isHeadless(spec) && !spec.selector
+  return !isHeadlessWithoutSelector
+}
+
+function validatePorts(spec: Spec, reporter: FaultReporter): void {
+  const { ports = [] } = spec
+  const type = getServiceType(spec)
+  for (const [index, { name, nodePort }] of ports.entries()) {
+    if (ports.length > 1 && !name)
+      reporter.reject(t`each of several ports needs a name`, 'ports', index, 'name')
+    if (!nodePort || type === 'ExternalName') continue
+    if (type === 'ClusterIP') {
+      reporter.reject(requiresConditionReason('type: NodePort'), 'ports', index, 'nodePort')
+    } else {
+      reporter.rejectIfInvalid(checkNodePort(nodePort), 'ports', index, 'nodePort')
+    }
+  }
+  if (hasDuplicatePorts(ports) || hasNodePortForTwoPorts(ports))
+    reporter.reject(duplicateValueReason(), 'ports')
+}
+
+/** Names must be unique. Port numbers and node ports must be unique for each protocol. */
+function hasDuplicatePorts(ports: readonly Port[]): boolean {
+  return (
+    hasDuplicateKeys(ports, ({ name }) => name || undefined) ||
+    hasDuplicateKeys(ports, ({ protocol, port }) => formatPortKey(protocol, port)) ||
+    hasDuplicateKeys(ports, ({ protocol, nodePort }) => formatPortKey(protocol, nodePort))
   )
 }
 
-function checkClusterIps(
-  spec: ApiServerDecoded<ServiceSpec>,
-  reportFault: ReportFault,
-  context: ValidationContext,
-): void {
-  const { clusterIP = '', ipFamilies = [], ipFamilyPolicy, selector } = spec
-  const ips = listClusterIps(spec)
-  const isHeadless = ips[0] === 'None'
-  const field = spec.clusterIPs ? 'clusterIPs' : 'clusterIP'
-  if (ips.length > 0 && ips[0] !== clusterIP)
-    reportFault(t`clusterIP must be set to the first of clusterIPs`, 'clusterIPs')
-  const reason = ips
-    .filter((text, index) => index > 0 || text !== 'None')
-    .map((text) => checkIpAddressFormat(text, context))
-    .find(Boolean)
-  const hasOtherFamily = (text: string, index: number): boolean =>
-    Boolean(ipFamilies[index]) && ipFamilies[index] !== (text.includes(':') ? 'IPv6' : 'IPv4')
-  // A Service has at most one address of each family. A headless one has only `None`.
-  if (reason) reportFault(reason, field)
-  else if (ips.length > (isHeadless ? 1 : 2)) reportFault(t`there are too many addresses`, 'clusterIPs')
-  else if (!isHeadless && ips.some(hasOtherFamily))
-    reportFault(t`the addresses do not match ipFamilies`, field)
-  if (new Set(ipFamilies).size < ipFamilies.length) reportFault(duplicateValueReason(), 'ipFamilies')
-  // The default policy is SingleStack, except for a headless Service without a selector.
-  const policy = ipFamilyPolicy ?? (isHeadless && !selector ? '' : 'SingleStack')
-  if (policy === 'SingleStack' && (ipFamilies.length > 1 || ips.length > 1))
-    reportFault(
-      requiresConditionReason('ipFamilyPolicy: PreferDualStack'),
-      ipFamilies.length > 1 ? 'ipFamilies' : 'clusterIPs',
-    )
+/** Returns a key such as `TCP/443`, or undefined if the port is not set. */
+function formatPortKey(protocol: string | undefined, portNumber: number | undefined): string | undefined {
+  return portNumber ? `${protocol || 'TCP'}/${portNumber}` : undefined
 }
 
-const formatPortKey = (
-  { protocol }: ApiServerDecoded<ServicePort>,
-  portValue: number | undefined,
-): string | undefined => (portValue ? `${protocol || 'TCP'}/${portValue}` : undefined)
-
-function checkPorts(
-  ports: readonly ApiServerDecoded<ServicePort>[],
-  type: string,
-  reportFault: ReportFault,
-): void {
-  const checkNodePort = createRangeCheck(30_000, 32_767)
-  for (const [index, { name, nodePort }] of ports.entries()) {
-    if (ports.length > 1 && !name)
-      reportFault(t`each of several ports needs a name`, 'ports', String(index), 'name')
-    if (!nodePort || type === 'ExternalName') continue
-    const reason = type === 'ClusterIP' ? requiresConditionReason('type: NodePort') : checkNodePort(nodePort)
-    reportFault(reason, 'ports', String(index), 'nodePort')
-  }
-  const hasDuplicate =
-    hasDuplicateKeys(ports, ({ name }) => name || undefined) ||
-    hasDuplicateKeys(ports, (port) => formatPortKey(port, port.port)) ||
-    hasDuplicateKeys(ports, (port) => formatPortKey(port, port.nodePort)) ||
-    ports.some(
-      (port) =>
-        port.nodePort && ports.some((other) => other.nodePort === port.nodePort && other.port !== port.port),
-    )
-  if (hasDuplicate) reportFault(duplicateValueReason(), 'ports')
+/** Two protocols can share a node port only if they also share the port number. */
+function hasNodePortForTwoPorts(ports: readonly Port[]): boolean {
+  const portsWithNodePort = ports.filter(({ nodePort }) => nodePort)
+  return portsWithNodePort.some((first) =>
+    portsWithNodePort.some((second) => first.nodePort === second.nodePort && first.port !== second.port),
+  )
 }
 
-function checkBalancer(
-  spec: ApiServerDecoded<ServiceSpec>,
-  type: string,
-  reportFault: ReportFault,
-  context: ValidationContext,
-): void {
-  const {
-    externalIPs = [],
-    externalTrafficPolicy = '',
-    loadBalancerSourceRanges = [],
-    loadBalancerClass,
-  } = spec
-  const isBalancer = type === 'LoadBalancer'
+function validateExternalTraffic(spec: Spec, reporter: FaultReporter): void {
+  const { externalIPs = [], externalTrafficPolicy } = spec
+  const type = getServiceType(spec)
   const isExternallyReachable =
-    isBalancer || type === 'NodePort' || (type === 'ClusterIP' && externalIPs.length > 0)
-  if (externalTrafficPolicy && !isExternallyReachable)
-    reportFault(requiresConditionReason('type: LoadBalancer'), 'externalTrafficPolicy')
-  if (spec.healthCheckNodePort && !(isBalancer && externalTrafficPolicy === 'Local'))
-    reportFault(
+    type === 'LoadBalancer' || type === 'NodePort' || (type === 'ClusterIP' && externalIPs.length > 0)
+  if (externalTrafficPolicy && !isExternallyReachable) {
+    reporter.reject(requiresConditionReason('type: LoadBalancer'), 'externalTrafficPolicy')
+  }
+  const hasHealthCheck = type === 'LoadBalancer' && externalTrafficPolicy === 'Local'
+  if (spec.healthCheckNodePort && !hasHealthCheck) {
+    reporter.reject(
       requiresConditionReason('type: LoadBalancer, externalTrafficPolicy: Local'),
       'healthCheckNodePort',
     )
-  if (!isBalancer) {
-    if (loadBalancerSourceRanges.length > 0)
-      reportFault(requiresConditionReason('type: LoadBalancer'), 'loadBalancerSourceRanges')
-    for (const key of ['loadBalancerClass', 'allocateLoadBalancerNodePorts'] as const)
-      if (spec[key] !== undefined) reportFault(requiresConditionReason('type: LoadBalancer'), key)
-  } else if (loadBalancerClass !== undefined)
-    reportFault(checkLabelKeyFormat(loadBalancerClass), 'loadBalancerClass')
-  for (const [index, text] of loadBalancerSourceRanges.entries()) {
-    reportFault(checkCidrFormat(text.trim(), context), 'loadBalancerSourceRanges', String(index))
   }
 }
 
-const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges'
-
-export const serviceChecksByType: ChecksByType = {
-  ServiceSpec(spec: ApiServerDecoded<ServiceSpec>, reportFault, context) {
-    const { ports = [], externalIPs = [] } = spec
-    const type = spec.type || 'ClusterIP'
-    const isHeadless = listClusterIps(spec)[0] === 'None'
-    if (ports.length === 0 && type !== 'ExternalName' && !(isHeadless && type === 'ClusterIP'))
-      reportFault(requiredValueReason(), 'ports')
-    if (isHeadless && ['LoadBalancer', 'NodePort'].includes(type))
-      reportFault(conflictsReason(`type: ${type}`), 'clusterIP')
-    if (type === 'ExternalName') checkExternalName(spec, reportFault)
-    else checkClusterIps(spec, reportFault, context)
-    checkLabels(spec.selector, reportFault, 'selector')
-    checkPorts(ports, type, reportFault)
-    checkBalancer(spec, type, reportFault, context)
-    const seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds
-    const oneDaySeconds = 86_400
-    if (seconds !== undefined && spec.sessionAffinity === 'ClientIP')
-      reportFault(
-        createRangeCheck(1, oneDaySeconds)(seconds),
-        'sessionAffinityConfig',
-        'clientIP',
-        'timeoutSeconds',
-      )
-    for (const [index, text] of externalIPs.entries()) {
-      const parsedAddress = parseIpAddress(text)
-      const fault = checkIpAddressFormat(text, context)
-      if (fault) reportFault(fault, 'externalIPs', String(index))
-      else if (parsedAddress && isLocalAddress(parsedAddress))
-        reportFault(t`this address is only valid on one machine`, 'externalIPs', String(index))
+function validateLoadBalancerFields(spec: Spec, reporter: FaultReporter, context: ValidationContext): void {
+  const { loadBalancerClass, loadBalancerSourceRanges = [] } = spec
+  if (spec.type === 'LoadBalancer') {
+    if (loadBalancerClass !== undefined) {
+      reporter.rejectIfInvalid(checkLabelKeyFormat(loadBalancerClass), 'loadBalancerClass')
     }
-  },
-  Service({ metadata, spec }: ApiServerDecoded<Service>, reportFault, context) {
-    // The annotation counts only if the field `loadBalancerSourceRanges` is empty.
-    const text = metadata?.annotations?.[rangesAnnotation]
-    if (text === undefined || spec?.loadBalancerSourceRanges?.length) return
-    const faults = text.trim()
-      ? text.split(',').map((cidrText) => checkCidrFormat(cidrText.trim(), context))
-      : []
-    const reason =
-      spec?.type === 'LoadBalancer' ? faults.find(Boolean) : requiresConditionReason('type: LoadBalancer')
-    reportFault(reason, 'metadata', 'annotations', rangesAnnotation)
-  },
+  } else {
+    const reason = requiresConditionReason('type: LoadBalancer')
+    if (loadBalancerSourceRanges.length > 0) reporter.reject(reason, 'loadBalancerSourceRanges')
+    if (loadBalancerClass !== undefined) reporter.reject(reason, 'loadBalancerClass')
+    if (spec.allocateLoadBalancerNodePorts !== undefined)
+      reporter.reject(reason, 'allocateLoadBalancerNodePorts')
+  }
+  for (const [index, cidr] of loadBalancerSourceRanges.entries()) {
+    reporter.rejectIfInvalid(checkCidrFormat(cidr.trim(), context), 'loadBalancerSourceRanges', index)
+  }
+}
+
+function validateSessionAffinity(spec: Spec, reporter: FaultReporter): void {
+  const timeoutSeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds
+  if (spec.sessionAffinity !== 'ClientIP' || timeoutSeconds === undefined) return
+  reporter.rejectIfInvalid(
+    checkAffinityTimeout(timeoutSeconds),
+    'sessionAffinityConfig',
+    'clientIP',
+    'timeoutSeconds',
+  )
+}
+
+function validateExternalIps(
+  { externalIPs = [] }: Spec,
+  reporter: FaultReporter,
+  context: ValidationContext,
+): void {
+  for (const [index, addressText] of externalIPs.entries()) {
+    const formatFault = checkIpAddressFormat(addressText, context)
+    const address = parseIpAddress(addressText)
+    const isLoopbackOrLinkLocal = address !== null && isLocalAddress(address)
+    if (formatFault) {
+      reporter.reject(formatFault, 'externalIPs', index)
+    } else if (isLoopbackOrLinkLocal) {
+      reporter.reject(t`this address is only valid on one machine`, 'externalIPs', index)
+    }
+  }
+}
+
+/**
+ * The annotation has ranges separated by commas. It counts only if the field `loadBalancerSourceRanges` is
+ * empty.
+ */
+function validateSourceRangesAnnotation(
+  { metadata, spec }: ApiServerDecoded<Service>,
+  serviceReporter: FaultReporter,
+  context: ValidationContext,
+): void {
+  const annotation = metadata?.annotations?.[sourceRangesAnnotationKey]
+  const hasRangesField = Boolean(spec?.loadBalancerSourceRanges?.length)
+  if (annotation === undefined || hasRangesField) return
+  const reporter = serviceReporter.forField('metadata', 'annotations', sourceRangesAnnotationKey)
+  if (spec?.type !== 'LoadBalancer') {
+    reporter.reject(requiresConditionReason('type: LoadBalancer'))
+    return
+  }
+  if (annotation.trim() === '') return
+  const cidrs = annotation.split(',').map((cidr) => cidr.trim())
+  reporter.rejectIfInvalid(findFirstFormatFault(cidrs, (cidr) => checkCidrFormat(cidr, context)))
 }

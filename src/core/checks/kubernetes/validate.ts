@@ -1,48 +1,30 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
-import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { getLanguageId, t } from '../../../i18n/index.ts'
-import { isKnownKind, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
+import { isKnownKind } from '../../chart/facts/kubernetes-types.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { accessChecksByType } from './access.ts'
-import { simulateAdmission, type ValidObject } from './admission.ts'
-import {
-  checkLabels,
-  type ChecksByType,
-  isUnsetField,
-  type ObjectLabels,
-  type ReportFault,
-} from './checks.ts'
-import { containerChecksByType } from './containers.ts'
-import { checkFinalizers, dataChecksByType } from './data.ts'
+import { simulateAdmission } from './admission.ts'
+import { type UntypedStruct, validateLabels } from './checks.ts'
 import {
   decodeKubernetesValue,
   type ReportRejection,
   type RejectionStage,
   type ApiServerDecoded,
 } from './decode.ts'
-import { findFieldFormatCheck, listRequiredFields } from './fields.ts'
-import {
-  type ValidationContext,
-  checkDnsLabel,
-  checkPathSegmentName,
-  createGenerateNameCheck,
-  checkServiceNameFormat,
-  checkDnsSubdomain,
-} from './formats.ts'
+import { FaultReporter } from './fault-reporter.ts'
+import type { ValidationContext } from './formats.ts'
 import { isKindServed } from './kinds.ts'
-import { podChecksByType } from './pods.ts'
-import { requiredValueReason } from './reasons.ts'
-import { resourceChecksByType } from './resources.ts'
-import { serviceChecksByType } from './services.ts'
-import { volumeChecksByType, dropUnsupportedDataSource } from './volumes.ts'
-import { workloadChecksByType } from './workloads.ts'
+import { type DecodedMetadata, validateTopLevelMetadata } from './metadata.ts'
+import type { ValidObject } from './resource-usage.ts'
+import { validateDecodedValue } from './validate-value.ts'
+import { dropUnsupportedDataSource } from './volumes.ts'
 
 // Predicts whether the Kubernetes API server accepts rendered objects. It decodes each object, validates its
 // fields, and finally simulates admission. The checks are those of Kubernetes 1.36.2, with the default
-// feature gates of each version; `kube` is the minor version of the host cluster.
+// feature gates of each version.
 
 /** One reason why the API server rejects an object. */
 export interface ApiServerRejection {
+  /** Tells what fails: decoding, server-side apply, validation, or only the creation of pods. */
   readonly stage: RejectionStage
   readonly object: JsonObject
   /** The path of the faulty field. List items are given by their index. */
@@ -50,210 +32,10 @@ export interface ApiServerRejection {
   readonly reason: string
 }
 
-const checksByType: ChecksByType = {
-  ...accessChecksByType,
-  ...containerChecksByType,
-  ...dataChecksByType,
-  ...podChecksByType,
-  ...resourceChecksByType,
-  ...serviceChecksByType,
-  ...volumeChecksByType,
-  ...workloadChecksByType,
-}
-type Fields = Readonly<Record<string, unknown>>
-
-function createReporter(path: Path, report: ReportRejection): ReportFault {
-  const createStageReporter =
-    (stage: RejectionStage) =>
-    (reason: string | undefined, ...rest: Path): void => {
-      if (reason) report(stage, [...path, ...rest], reason)
-    }
-  return Object.assign(createStageReporter('invalid'), { pod: createStageReporter('pod') })
-}
-
-/** Adds to the context what the checks of nested values need to know about this object. */
-function extendContext(type: string, value: Fields, context: ValidationContext): ValidationContext {
-  if (type === 'PodSpec') {
-    const claims = (value['resourceClaims'] ?? []) as readonly { readonly name?: string }[]
-    return { ...context, resourceClaimNames: claims.map(({ name = '' }) => name) }
-  }
-  if (type === 'PodTemplateSpec') {
-    const { labels = {} } = (value['metadata'] ?? {}) as { readonly labels?: ObjectLabels }
-    return { ...context, podTemplateLabels: labels }
-  }
-  return type === 'PreferredSchedulingTerm' ? { ...context, allowsFreeTextAffinityValues: true } : context
-}
-
-/**
- * Fields that the API server ignores unless a feature gate is on, and one that the check of its parent
- * covers.
- */
-const skippedFields: Readonly<Record<string, readonly string[]>> = {
-  Container: ['restartPolicyRules'],
-  Lifecycle: ['stopSignal'],
-  NodeSelectorTerm: ['matchFields'],
-  VolumeProjection: ['clusterTrustBundle', 'podCertificate'],
-}
-
-/** Checks a decoded value and everything in it. */
-function checkRecursively(
-  typeText: string,
-  value: unknown,
-  path: Path,
-  report: ReportRejection,
-  parentContext: ValidationContext,
-): void {
-  if (value === undefined || value === null) return
-  const type = parseKubernetesType(typeText)
-  const { name, item, fields } = type
-  if (name === '[]' || name === '{}') {
-    // A list or a map: check its items, unless they are scalars.
-    const { item: nestedItem, fields: itemFields } = parseKubernetesType(item)
-    if (nestedItem || itemFields)
-      for (const [key, entry] of Object.entries(value))
-        checkRecursively(item, entry, [...path, key], report, parentContext)
-    return
-  }
-  if (!fields) return
-  const object = value as Fields
-  const context = extendContext(name, object, parentContext)
-  const reportFault = createReporter(path, report)
-  // A struct: check its required fields, the format of each field, the fields together, and then nested
-  // values.
-  for (const field of listRequiredFields(type))
-    if (isUnsetField(object[field])) reportFault(requiredValueReason(), field)
-  const entries = Object.entries(object).filter(([field]) => skippedFields[name]?.includes(field) !== true)
-  for (const [field, entry] of entries) {
-    if (entry === undefined) continue
-    const fieldType = parseKubernetesType(fields[field] ?? 'any')
-    const isSet = fieldType.isPointer || !isUnsetField(entry)
-    reportFault(isSet ? findFieldFormatCheck(name, field, fieldType)?.(entry as never, context) : '', field)
-  }
-  checksByType[name]?.(object as never, reportFault, context)
-  for (const [field, entry] of entries) {
-    // Metadata of claims in a StatefulSet is only checked when the claims are created.
-    if (typeof entry === 'object' && (field !== 'metadata' || name === 'PodTemplateSpec'))
-      checkRecursively(fields[field] ?? 'any', entry, [...path, field], report, context)
-  }
-}
-
-type Metadata = ApiServerDecoded<ObjectMeta>
-
-function chooseNameCheck(kind: string): (text: string, context: ValidationContext) => string {
-  if (kind === 'Service') return checkServiceNameFormat
-  if (['StatefulSet', 'Namespace'].includes(kind)) return checkDnsLabel
-  return /^(PodDisruptionBudget|(Cluster)?Role(Binding)?)$/.test(kind)
-    ? checkPathSegmentName
-    : checkDnsSubdomain
-}
-
-function checkMetadata(
-  metadata: Metadata,
-  kind: string,
-  report: ReportRejection,
-  context: ValidationContext,
-): void {
-  const reportFault = createReporter(['metadata'], report)
-  const { name = '', generateName = '', namespace = '', labels } = metadata
-  const checkName = (text: string): string => chooseNameCheck(kind)(text, context)
-  // The API server accepts a LimitRange without a name.
-  if (name) reportFault(checkName(name), 'name')
-  else if (!generateName && kind !== 'LimitRange') reportFault(requiredValueReason(), 'name')
-  if (generateName) reportFault(createGenerateNameCheck(checkName)(generateName), 'generateName')
-  if (namespace && !kind.startsWith('Cluster')) reportFault(checkDnsLabel(namespace), 'namespace')
-  checkLabels(labels, reportFault, 'labels')
-  checkFinalizers(metadata.finalizers, reportFault)
-  checkRecursively('ObjectMeta', metadata, ['metadata'], report, context)
-}
-
-/**
- * Adds the claim templates to the volumes of the pod. The pods of a StatefulSet have its claims as volumes,
- * which replace others of the same name. The controller sets their host names.
- */
-function addClaimVolumes(object: Fields): Fields {
-  const spec = object['spec'] as ApiServerDecoded<StatefulSetSpec> | undefined
-  if (!spec?.template?.spec) return object
-  const names = [...new Set((spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name))]
-  const claims = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
-  const { hostname: _, subdomain: __, ...pod } = spec.template.spec
-  const podVolumes = pod.volumes ?? []
-  // Positions in the list stay the same.
-  const remainingVolumes = podVolumes.map((volume) => (names.includes(volume.name) ? undefined : volume))
-  const volumes = [...remainingVolumes, ...claims]
-  return { ...object, spec: { ...spec, template: { ...spec.template, spec: { ...pod, volumes } } } }
-}
-
 interface ObjectResult {
   readonly rejections: readonly ApiServerRejection[]
-  /** The object as the API server reads it; null if it cannot. */
-  readonly decoded: ValidObject | null
-}
-
-function validateObject(object: JsonObject, kube: number): ObjectResult {
-  const rejections: ApiServerRejection[] = []
-  const report: ReportRejection = (stage, path, reason) =>
-    void rejections.push({ stage, object, path, reason })
-  const { apiVersion, kind } = object
-  if (typeof apiVersion !== 'string' || typeof kind !== 'string' || !apiVersion || !kind) {
-    report('decode', [], t`apiVersion and kind are required`)
-    return { rejections, decoded: null }
-  }
-  const context = { kubeMinor: kube, podTemplateLabels: {}, isNamespaced: !kind.startsWith('Cluster') }
-  if (!isKindServed(apiVersion, kind, kube)) {
-    report('decode', ['kind'], t`Kubernetes has no ${kind} in ${apiVersion}`)
-    return { rejections, decoded: null }
-  }
-  // Of a kind whose fields we do not know, only the metadata can be checked.
-  if (!isKnownKind(apiVersion, kind)) {
-    const metadata = decodeKubernetesValue(
-      'ObjectMeta',
-      object['metadata'] ?? {},
-      ['metadata'],
-      report,
-    ) as Metadata
-    if (rejections.length === 0) checkMetadata(metadata, kind, report, context)
-    return { rejections, decoded: null }
-  }
-  const decodedObject = decodeKubernetesValue(kind, object, [], report) as Fields
-  // Stop at a wrong type or an unknown field: that is usually a typo, which explains a missing field best.
-  // Faulty list items, such as duplicates, do not stop the validation, because they may be invalid for Helm 3
-  // too.
-  const listRejections = rejections.filter(
-    ({ stage, path }) => stage === 'apply' && /^\d+$/.test(path.at(-1) ?? ''),
-  )
-  if (rejections.length > listRejections.length) return { rejections, decoded: null }
-  let value = decodedObject
-  if (kind === 'StatefulSet') value = addClaimVolumes(decodedObject)
-  else if (kind === 'PersistentVolumeClaim') value = dropUnsupportedDataSource(decodedObject)
-  const metadata = value['metadata'] as Metadata | undefined
-  checkMetadata(metadata ?? {}, kind, report, context)
-  const spec = value['spec'] as { readonly template?: { readonly metadata?: Metadata } } | undefined
-  checkLabels(
-    spec?.template?.metadata?.labels,
-    createReporter(['spec', 'template', 'metadata', 'labels'], report),
-  )
-  checkRecursively(kind, value, [], report, context)
-  const invalidFields = rejections.filter(({ stage }) => stage === 'invalid')
-  // Report only the most serious kind of fault.
-  if (invalidFields.length > 0) return { rejections: invalidFields, decoded: value }
-  return { rejections: listRejections.length > 0 ? listRejections : rejections, decoded: value }
-}
-
-/**
- * Caches results by the object's content: an edit changes few objects, and checking one takes longer than
- * writing it as text.
- */
-const resultCache = new Map<string, ObjectResult>()
-const maxCachedResults = 300
-
-function validateCached(object: JsonObject, kube: number): ObjectResult {
-  const key = `${getLanguageId()} ${kube} ${JSON.stringify(object)}`
-  const cachedResult = resultCache.get(key)
-  if (cachedResult) return cachedResult
-  const result = validateObject(object, kube)
-  if (resultCache.size >= maxCachedResults) resultCache.clear()
-  resultCache.set(key, result)
-  return result
+  /** This is null if the object cannot be decoded, or if we do not know the fields of its kind. */
+  readonly decodedObject: ValidObject | null
 }
 
 /**
@@ -263,20 +45,183 @@ function validateCached(object: JsonObject, kube: number): ObjectResult {
 export const newestKnownKubeMinor = 36
 
 /**
+ * Caches results by the object's content: an edit changes few objects, and checking one takes longer than
+ * writing it as text.
+ */
+const resultCache = new Map<string, ObjectResult>()
+const maxCachedResults = 300
+
+const listIndexPattern = /^\d+$/
+
+/**
  * Lists what the API server of a Kubernetes version rejects. As in its own messages, earlier faults of an
  * object hide later ones.
  */
-export function validateObjects(objects: readonly JsonObject[], kube: number): readonly ApiServerRejection[] {
-  const results = objects.map((object) => ({ object, ...validateCached(object, kube) }))
-  const rejections = results.flatMap((result) => result.rejections)
-  if (rejections.length > 0) return rejections
-  const admissionRejections: ApiServerRejection[] = []
-  const decodedObjects = results.flatMap(({ decoded }) => decoded ?? [])
-  // Equal objects share one cached result. The list is reversed so that the first of them wins.
-  const originalObjects = new Map(results.toReversed().map(({ decoded, object }) => [decoded, object]))
-  simulateAdmission(decodedObjects, (value, stage, path, reason) => {
-    const object = originalObjects.get(value)
-    if (object) admissionRejections.push({ stage, object, path, reason })
-  })
-  return admissionRejections
+export function validateObjects(
+  objects: readonly JsonObject[],
+  kubeMinor: number,
+): readonly ApiServerRejection[] {
+  const rejections: ApiServerRejection[] = []
+  const decodedObjects: ValidObject[] = []
+  const originalsByDecodedObject = new Map<ValidObject, JsonObject>()
+  for (const object of objects) {
+    const result = validateWithCache(object, kubeMinor)
+    for (const rejection of result.rejections) rejections.push(rejection)
+    if (!result.decodedObject) continue
+    decodedObjects.push(result.decodedObject)
+    // Equal objects share one cached result, and the first of them stands for all.
+    if (!originalsByDecodedObject.has(result.decodedObject))
+      originalsByDecodedObject.set(result.decodedObject, object)
+  }
+  return rejections.length > 0
+    ? rejections
+    : listAdmissionRejections(decodedObjects, originalsByDecodedObject)
+}
+
+function listAdmissionRejections(
+  decodedObjects: readonly ValidObject[],
+  originalsByDecodedObject: ReadonlyMap<ValidObject, JsonObject>,
+): readonly ApiServerRejection[] {
+  const rejections: ApiServerRejection[] = []
+  const createReporter = (decodedObject: ValidObject): FaultReporter =>
+    new FaultReporter((stage, path, reason) => {
+      const object = originalsByDecodedObject.get(decodedObject)
+      if (object) rejections.push({ stage, object, path, reason })
+    })
+  simulateAdmission(decodedObjects, createReporter)
+  return rejections
+}
+
+function validateWithCache(object: JsonObject, kubeMinor: number): ObjectResult {
+  const cacheKey = `${getLanguageId()} ${kubeMinor} ${JSON.stringify(object)}`
+  const cachedResult = resultCache.get(cacheKey)
+  if (cachedResult) return cachedResult
+  const result = validateObject(object, kubeMinor)
+  if (resultCache.size >= maxCachedResults) resultCache.clear()
+  resultCache.set(cacheKey, result)
+  return result
+}
+
+function validateObject(object: JsonObject, kubeMinor: number): ObjectResult {
+  const { apiVersion, kind } = object
+  if (!isNonEmptyString(apiVersion) || !isNonEmptyString(kind)) {
+    return rejectAsUndecodable(object, [], t`apiVersion and kind are required`)
+  }
+  if (!isKindServed(apiVersion, kind, kubeMinor)) {
+    return rejectAsUndecodable(object, ['kind'], t`Kubernetes has no ${kind} in ${apiVersion}`)
+  }
+  // Kinds such as ClusterRole are taken to be the only ones without a namespace.
+  const context: ValidationContext = {
+    kubeMinor,
+    podTemplateLabels: {},
+    isNamespaced: !kind.startsWith('Cluster'),
+  }
+  if (isKnownKind(apiVersion, kind)) return validateKnownKind(object, kind, context)
+  return validateUnknownKind(object, kind, context)
+}
+
+function isNonEmptyString(value: unknown): value is string {
+  return typeof value === 'string' && value !== ''
+}
+
+function rejectAsUndecodable(object: JsonObject, path: Path, reason: string): ObjectResult {
+  return { rejections: [{ stage: 'decode', object, path, reason }], decodedObject: null }
+}
+
+/** Of a kind whose fields we do not know, only the metadata can be validated. */
+function validateUnknownKind(object: JsonObject, kind: string, context: ValidationContext): ObjectResult {
+  const rejections: ApiServerRejection[] = []
+  const addRejection = createCollector(object, rejections)
+  const metadata = decodeKubernetesValue('ObjectMeta', object['metadata'] ?? {}, ['metadata'], addRejection)
+  if (rejections.length === 0) {
+    validateMetadata(metadata as DecodedMetadata, kind, new FaultReporter(addRejection), context)
+  }
+  return { rejections, decodedObject: null }
+}
+
+function validateKnownKind(object: JsonObject, kind: string, context: ValidationContext): ObjectResult {
+  const decodingRejections: ApiServerRejection[] = []
+  const struct = decodeKubernetesValue(kind, object, [], createCollector(object, decodingRejections))
+  // Stop at a wrong type or an unknown field: that is usually a typo, which explains a missing field best. Go
+  // on after a duplicate list item, which only Helm 4 rejects, because the object may also have a fault that
+  // stops Helm 3.
+  if (!decodingRejections.every(isListItemRejectedByApply))
+    return { rejections: decodingRejections, decodedObject: null }
+
+  const decodedObject = prepareForValidation(struct as UntypedStruct, kind)
+  const fieldRejections: ApiServerRejection[] = []
+  validateFields(decodedObject, kind, new FaultReporter(createCollector(object, fieldRejections)), context)
+  return { rejections: selectMostSerious(decodingRejections, fieldRejections), decodedObject }
+}
+
+/** Returns a function that appends the rejections of an object to the given list. */
+function createCollector(object: JsonObject, rejections: ApiServerRejection[]): ReportRejection {
+  return (stage, path, reason) => {
+    rejections.push({ stage, object, path, reason })
+  }
+}
+
+/** Server-side apply rejects list items that it cannot tell apart, such as duplicates. */
+function isListItemRejectedByApply({ stage, path }: ApiServerRejection): boolean {
+  return stage === 'apply' && listIndexPattern.test(path.at(-1) ?? '')
+}
+
+/**
+ * Invalid fields are the most serious faults. Then come those of server-side apply, and last those that only
+ * keep pods from being created.
+ */
+function selectMostSerious(
+  applyRejections: readonly ApiServerRejection[],
+  fieldRejections: readonly ApiServerRejection[],
+): readonly ApiServerRejection[] {
+  const invalidFields = fieldRejections.filter(({ stage }) => stage === 'invalid')
+  if (invalidFields.length > 0) return invalidFields
+  return applyRejections.length > 0 ? applyRejections : fieldRejections
+}
+
+function validateFields(
+  decodedObject: ValidObject,
+  kind: string,
+  reporter: FaultReporter,
+  context: ValidationContext,
+): void {
+  validateMetadata(decodedObject.metadata ?? {}, kind, reporter, context)
+  const podLabels = decodedObject.spec?.template?.metadata?.labels
+  validateLabels(podLabels, reporter.forField('spec', 'template', 'metadata', 'labels'))
+  validateDecodedValue(kind, decodedObject, reporter, context)
+}
+
+function validateMetadata(
+  metadata: DecodedMetadata,
+  kind: string,
+  objectReporter: FaultReporter,
+  context: ValidationContext,
+): void {
+  const reporter = objectReporter.forField('metadata')
+  validateTopLevelMetadata(metadata, kind, reporter, context)
+  validateDecodedValue('ObjectMeta', metadata, reporter, context)
+}
+
+/** Changes an object as Kubernetes does before it validates it. */
+function prepareForValidation(object: UntypedStruct, kind: string): UntypedStruct {
+  if (kind === 'StatefulSet') return adaptStatefulSetPod(object)
+  if (kind === 'PersistentVolumeClaim') return dropUnsupportedDataSource(object)
+  return object
+}
+
+/**
+ * Makes the pod template look like the pods that the controller creates. They get a volume for each claim
+ * template, which replaces any other volume of that name.
+ */
+function adaptStatefulSetPod(statefulSet: UntypedStruct): UntypedStruct {
+  const spec = statefulSet['spec'] as ApiServerDecoded<StatefulSetSpec> | undefined
+  if (!spec?.template?.spec) return statefulSet
+  // The controller sets these two fields itself, so their values in the template do not matter.
+  const { hostname: _hostname, subdomain: _subdomain, ...pod } = spec.template.spec
+  const claimNames = new Set((spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name))
+  const claimVolumes = [...claimNames].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
+  // A replaced volume becomes undefined, so that messages about the others show the right index.
+  const ownVolumes = (pod.volumes ?? []).map((volume) => (claimNames.has(volume.name) ? undefined : volume))
+  const template = { ...spec.template, spec: { ...pod, volumes: [...ownVolumes, ...claimVolumes] } }
+  return { ...statefulSet, spec: { ...spec, template } }
 }

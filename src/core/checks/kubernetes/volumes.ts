@@ -1,98 +1,165 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import {
-  checkAnnotations,
-  checkLabels,
   type ChecksByType,
+  isExactlyOneSet,
   isUnsetField,
   type ObjectLabels,
+  type UntypedStruct,
+  validateAnnotationKeys,
+  validateLabels,
 } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
-import { checkDnsSubdomain } from './formats.ts'
+import type { FaultReporter } from './fault-reporter.ts'
+import { checkDnsSubdomain, type ValidationContext } from './formats.ts'
 import { duplicateValueReason, exactlyOneReason, requiredValueReason, conflictsReason } from './reasons.ts'
 
-// Repeats the API server's validation of volumes and volume claims. Each method is named after the Kubernetes
-// type that it checks. `reportFault` ignores an empty reason, which means that the value is valid.
+// Repeats the Kubernetes API server's validation of volumes and volume claims.
 
-type Fields = Readonly<Record<string, unknown>>
+type ClaimSpec = ApiServerDecoded<Core.PersistentVolumeClaimSpec>
+type DataSource = ApiServerDecoded<Core.TypedLocalObjectReference>
 
-/**
- * Drops an unsupported data source. The API server removes a `dataSource` that is neither a claim nor a
- * snapshot, but only from a claim itself, not from a template.
- */
-export function dropUnsupportedDataSource(object: Fields): Fields {
-  const { dataSource, ...spec } = object['spec'] as ApiServerDecoded<Core.PersistentVolumeClaimSpec>
-  const source = `${dataSource?.apiGroup ?? ''}/${dataSource?.kind}`
-  const isSupported = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(source)
-  return isSupported || spec.dataSourceRef ? object : { ...object, spec }
-}
+/** Older versions ignore image volumes unless a feature gate is on. */
+const firstKubeMinorWithImageVolumes = 35
+
+/** Matches the fields of a pod that a file can show, such as `metadata.name` or `metadata.labels['app']`. */
+const volumeFieldPathPattern = /^metadata\.(name|namespace|uid|(labels|annotations)(\['.*'\])?)$/
 
 export const volumeChecksByType: ChecksByType = {
-  Volume(volume: Fields, reportFault) {
-    const names = Object.keys(volume).filter((name) => name !== 'name' && volume[name] !== undefined)
-    if (names.length > 1) reportFault(exactlyOneReason(names))
+  Volume(volume: UntypedStruct, reporter) {
+    const sourceFields = Object.keys(volume).filter(
+      (field) => field !== 'name' && volume[field] !== undefined,
+    )
+    rejectSeveralSources(sourceFields, reporter)
   },
-  VolumeProjection(source: Fields, reportFault) {
-    if (Object.keys(source).length > 1) reportFault(exactlyOneReason(Object.keys(source)))
+  VolumeProjection(projection: UntypedStruct, reporter) {
+    rejectSeveralSources(Object.keys(projection), reporter)
   },
-  ProjectedVolumeSource({ sources = [] }: ApiServerDecoded<Core.ProjectedVolumeSource>, reportFault) {
-    const files = sources
-      .flatMap(({ secret, configMap, downwardAPI }) => [secret, configMap, downwardAPI])
-      .flatMap((projection) => projection?.items ?? [])
-    if (new Set(files.map(({ path }) => path)).size < files.length)
-      reportFault(duplicateValueReason(), 'sources')
+  ProjectedVolumeSource: rejectDuplicateFilePaths,
+  DownwardAPIVolumeFile: validateDownwardApiFile,
+  ImageVolumeSource: validateImageVolume,
+  CSIVolumeSource: validateCsiSecret,
+  PersistentVolumeClaimTemplate: validateClaimTemplateMetadata,
+  PersistentVolumeClaimSpec(claim: ClaimSpec, reporter) {
+    validateAccessModes(claim, reporter)
+    validateClaimSize(claim, reporter)
+    validateDataSources(claim, reporter)
   },
-  DownwardAPIVolumeFile(
-    { fieldRef, resourceFieldRef }: ApiServerDecoded<Core.DownwardAPIVolumeFile>,
-    reportFault,
-  ) {
-    const hasBothOrNeither = Boolean(fieldRef) === Boolean(resourceFieldRef)
-    if (hasBothOrNeither) reportFault(exactlyOneReason(['fieldRef', 'resourceFieldRef']))
-    if (resourceFieldRef && !resourceFieldRef.containerName)
-      reportFault(requiredValueReason(), 'resourceFieldRef', 'containerName')
-    const path = fieldRef?.fieldPath ?? ''
-    if (fieldRef && !/^metadata\.(name|namespace|uid|(labels|annotations)(\['.*'\])?)$/.test(path))
-      reportFault(t`pods have no field "${path}" for volumes`, 'fieldRef', 'fieldPath')
-  },
-  ImageVolumeSource({ reference }: { readonly reference?: string }, reportFault, { kubeMinor }) {
-    // Before Kubernetes 1.35, image volumes are ignored unless a feature gate is on.
-    if (kubeMinor >= 35 && !reference) reportFault.pod(requiredValueReason(), 'reference')
-  },
-  CSIVolumeSource({ nodePublishSecretRef: secret }: ApiServerDecoded<Core.CSIVolumeSource>, reportFault) {
-    if (secret)
-      reportFault(
-        secret.name ? checkDnsSubdomain(secret.name) : requiredValueReason(),
-        'nodePublishSecretRef',
-        'name',
-      )
-  },
-  PersistentVolumeClaimTemplate({ metadata = {} }: { readonly metadata?: Fields }, reportFault) {
-    const { labels = {}, annotations = {}, ...otherFields } = metadata
-    const extraKey = Object.keys(otherFields).find((key) => !isUnsetField(otherFields[key]))
-    if (extraKey !== undefined)
-      reportFault(t`only labels and annotations are possible here`, 'metadata', extraKey)
-    checkLabels(labels as ObjectLabels, reportFault, 'metadata', 'labels')
-    checkAnnotations(annotations as ObjectLabels, reportFault, 'metadata', 'annotations')
-  },
-  PersistentVolumeClaimSpec(claim: ApiServerDecoded<Core.PersistentVolumeClaimSpec>, reportFault) {
-    const { accessModes = [], resources = {}, dataSource, dataSourceRef } = claim
-    if (accessModes.length === 0) reportFault(requiredValueReason(), 'accessModes')
-    else if (accessModes.includes('ReadWriteOncePod') && new Set(accessModes).size > 1)
-      reportFault(t`ReadWriteOncePod cannot be combined with other access modes`, 'accessModes')
-    if ((resources.requests?.['storage'] ?? 0n) <= 0n)
-      reportFault(t`the size must be larger than 0`, 'resources', 'requests', 'storage')
-    for (const [name, source] of Object.entries({ dataSource, dataSourceRef })) {
-      if (!source) continue
-      // Without an API group, the source must be a claim.
-      const isValid = source.apiGroup
-        ? checkDnsSubdomain(source.apiGroup) === ''
-        : source.kind === 'PersistentVolumeClaim'
-      if (!isValid) reportFault(conflictsReason('apiGroup'), name)
-    }
-    // The API server removes a reference to another namespace unless a feature gate is on.
-    if (!dataSource || !dataSourceRef || dataSourceRef.namespace) return
-    const keys = ['apiGroup', 'kind', 'name'] as const
-    if (keys.some((key) => dataSource[key] !== dataSourceRef[key]))
-      reportFault(conflictsReason('dataSourceRef'), 'dataSource')
-  },
+}
+
+/**
+ * The API server removes a `dataSource` that is neither a claim nor a snapshot, but only from a claim itself,
+ * not from a template.
+ */
+export function dropUnsupportedDataSource(claim: UntypedStruct): UntypedStruct {
+  const { dataSource, ...specWithoutSource } = claim['spec'] as ClaimSpec
+  const isClaim = !dataSource?.apiGroup && dataSource?.kind === 'PersistentVolumeClaim'
+  const isSnapshot =
+    dataSource?.apiGroup === 'snapshot.storage.k8s.io' && dataSource.kind === 'VolumeSnapshot'
+  if (isClaim || isSnapshot || specWithoutSource.dataSourceRef) return claim
+  return { ...claim, spec: specWithoutSource }
+}
+
+function rejectSeveralSources(sourceFields: readonly string[], reporter: FaultReporter): void {
+  if (sourceFields.length > 1) reporter.reject(exactlyOneReason(sourceFields))
+}
+
+function rejectDuplicateFilePaths(
+  { sources = [] }: ApiServerDecoded<Core.ProjectedVolumeSource>,
+  reporter: FaultReporter,
+): void {
+  const projections = sources.flatMap(({ secret, configMap, downwardAPI }) => [
+    secret,
+    configMap,
+    downwardAPI,
+  ])
+  const files = projections.flatMap((projection) => projection?.items ?? [])
+  const distinctFilePaths = new Set(files.map(({ path }) => path))
+  if (distinctFilePaths.size < files.length) reporter.reject(duplicateValueReason(), 'sources')
+}
+
+function validateDownwardApiFile(
+  { fieldRef, resourceFieldRef }: ApiServerDecoded<Core.DownwardAPIVolumeFile>,
+  reporter: FaultReporter,
+): void {
+  if (!isExactlyOneSet(fieldRef, resourceFieldRef))
+    reporter.reject(exactlyOneReason(['fieldRef', 'resourceFieldRef']))
+  if (resourceFieldRef && !resourceFieldRef.containerName) {
+    reporter.reject(requiredValueReason(), 'resourceFieldRef', 'containerName')
+  }
+  if (!fieldRef) return
+  const { fieldPath = '' } = fieldRef
+  if (!volumeFieldPathPattern.test(fieldPath)) {
+    reporter.reject(t`pods have no field "${fieldPath}" for volumes`, 'fieldRef', 'fieldPath')
+  }
+}
+
+function validateImageVolume(
+  { reference }: { readonly reference?: string },
+  reporter: FaultReporter,
+  { kubeMinor }: ValidationContext,
+): void {
+  if (kubeMinor >= firstKubeMinorWithImageVolumes && !reference) {
+    reporter.atPodCreation().reject(requiredValueReason(), 'reference')
+  }
+}
+
+function validateCsiSecret(
+  { nodePublishSecretRef }: ApiServerDecoded<Core.CSIVolumeSource>,
+  reporter: FaultReporter,
+): void {
+  if (!nodePublishSecretRef) return
+  const secretName = nodePublishSecretRef.name
+  if (secretName) {
+    reporter.rejectIfInvalid(checkDnsSubdomain(secretName), 'nodePublishSecretRef', 'name')
+  } else {
+    reporter.reject(requiredValueReason(), 'nodePublishSecretRef', 'name')
+  }
+}
+
+function validateClaimTemplateMetadata(
+  { metadata = {} }: { readonly metadata?: UntypedStruct },
+  reporter: FaultReporter,
+): void {
+  const { labels = {}, annotations = {}, ...otherFields } = metadata
+  const forbiddenField = Object.keys(otherFields).find((field) => !isUnsetField(otherFields[field]))
+  if (forbiddenField !== undefined) {
+    reporter.reject(t`only labels and annotations are possible here`, 'metadata', forbiddenField)
+  }
+  validateLabels(labels as ObjectLabels, reporter.forField('metadata', 'labels'))
+  validateAnnotationKeys(annotations as ObjectLabels, reporter.forField('metadata', 'annotations'))
+}
+
+function validateAccessModes({ accessModes = [] }: ClaimSpec, reporter: FaultReporter): void {
+  const distinctModes = new Set(accessModes)
+  if (distinctModes.size === 0) reporter.reject(requiredValueReason(), 'accessModes')
+  if (distinctModes.has('ReadWriteOncePod') && distinctModes.size > 1) {
+    reporter.reject(t`ReadWriteOncePod cannot be combined with other access modes`, 'accessModes')
+  }
+}
+
+function validateClaimSize({ resources }: ClaimSpec, reporter: FaultReporter): void {
+  // Decoding has parsed the quantity into a bigint.
+  const size = resources?.requests?.['storage'] ?? 0n
+  if (size <= 0n) reporter.reject(t`the size must be larger than 0`, 'resources', 'requests', 'storage')
+}
+
+function validateDataSources({ dataSource, dataSourceRef }: ClaimSpec, reporter: FaultReporter): void {
+  for (const [field, source] of Object.entries({ dataSource, dataSourceRef })) {
+    if (source && !hasValidApiGroup(source)) reporter.reject(conflictsReason('apiGroup'), field)
+  }
+  // The API server removes a reference to another namespace unless a feature gate is on.
+  if (!dataSource || !dataSourceRef || dataSourceRef.namespace) return
+  const isSameSource =
+    dataSource.apiGroup === dataSourceRef.apiGroup &&
+    dataSource.kind === dataSourceRef.kind &&
+    dataSource.name === dataSourceRef.name
+  if (!isSameSource) reporter.reject(conflictsReason('dataSourceRef'), 'dataSource')
+}
+
+/** Only a source that is a claim can do without an API group. */
+function hasValidApiGroup({ apiGroup, kind }: DataSource): boolean {
+  if (!apiGroup) return kind === 'PersistentVolumeClaim'
+  const formatFault = checkDnsSubdomain(apiGroup)
+  return formatFault === ''
 }

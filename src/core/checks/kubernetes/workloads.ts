@@ -5,15 +5,14 @@ import type { LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
 import type { PodDisruptionBudgetSpec } from 'kubernetes-types/policy/v1'
 import { t } from '../../../i18n/index.ts'
 import {
-  checkAnnotations,
-  checkLabels,
   type ChecksByType,
-  createNestedReporter,
   isUnsetField,
   type ObjectLabels,
-  type ReportFault,
+  validateAnnotationKeys,
+  validateLabels,
 } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
+import type { FaultReporter } from './fault-reporter.ts'
 import {
   outOfRangeReason,
   requiredValueReason,
@@ -22,10 +21,97 @@ import {
   allowedValuesReason,
 } from './reasons.ts'
 
-// Repeats the API server's validation of StatefulSets, Deployments, Jobs, disruption budgets and autoscalers.
-// `reportFault` ignores an empty reason, which means that the value is valid.
+// Repeats the Kubernetes API server's validation of StatefulSets, Deployments, Jobs, disruption budgets and
+// autoscalers. The default values in this file are those of Kubernetes.
 
-type Workload = ApiServerDecoded<DeploymentSpec & StatefulSetSpec>
+/** The fields that StatefulSets and Deployments have in common. */
+type WorkloadSpec = Pick<ApiServerDecoded<DeploymentSpec>, 'selector' | 'template'>
+
+/**
+ * A label value has at most 63 characters. Pods get a label with the name of their StatefulSet, a dash, and a
+ * hash of up to 10 characters.
+ */
+const maxStatefulSetNameLength = 52
+
+export const workloadChecksByType: ChecksByType = {
+  StatefulSet: validateStatefulSetPodCreation,
+  StatefulSetSpec: validateStatefulSetSpec,
+  DeploymentSpec: validateDeploymentSpec,
+  JobSpec: validateJobRestartPolicy,
+  PodDisruptionBudgetSpec: validateDisruptionBudget,
+  HorizontalPodAutoscalerSpec: validateReplicaRange,
+}
+
+/** Kubernetes accepts a StatefulSet with these faults, but then fails to create its pods or their claims. */
+function validateStatefulSetPodCreation(
+  { metadata, spec }: ApiServerDecoded<StatefulSet>,
+  objectReporter: FaultReporter,
+): void {
+  const reporter = objectReporter.atPodCreation()
+  const name = metadata?.name ?? ''
+  if (name.length > maxStatefulSetNameLength) {
+    reporter.reject(
+      t`a StatefulSet can have at most ${maxStatefulSetNameLength} characters in its name`,
+      'metadata',
+      'name',
+    )
+  }
+  for (const [index, claim] of (spec?.volumeClaimTemplates ?? []).entries()) {
+    const metadataReporter = reporter.forField('spec', 'volumeClaimTemplates', index, 'metadata')
+    validateLabels(claim.metadata?.labels, metadataReporter.forField('labels'))
+    validateAnnotationKeys(claim.metadata?.annotations, metadataReporter.forField('annotations'))
+  }
+}
+
+function validateStatefulSetSpec(spec: ApiServerDecoded<StatefulSetSpec>, reporter: FaultReporter): void {
+  validateSelector(spec, reporter)
+  validatePodTemplate(spec, reporter)
+  if (spec.updateStrategy?.type === 'OnDelete' && spec.updateStrategy.rollingUpdate) {
+    reporter.reject(conflictsReason('type: OnDelete'), 'updateStrategy', 'rollingUpdate')
+  }
+}
+
+function validateDeploymentSpec(spec: ApiServerDecoded<DeploymentSpec>, reporter: FaultReporter): void {
+  validateSelector(spec, reporter)
+  validatePodTemplate(spec, reporter)
+  const { strategy = {}, progressDeadlineSeconds = 600, minReadySeconds = 0 } = spec
+  if (strategy.type === 'Recreate' && strategy.rollingUpdate) {
+    reporter.reject(conflictsReason('type: Recreate'), 'strategy', 'rollingUpdate')
+  }
+  if (progressDeadlineSeconds <= minReadySeconds) {
+    reporter.reject(outOfRangeReason(minReadySeconds + 1, Infinity), 'progressDeadlineSeconds')
+  }
+  const { maxUnavailable = '25%', maxSurge = '25%' } = strategy.rollingUpdate ?? {}
+  if (countsAsZero(maxUnavailable) && countsAsZero(maxSurge)) {
+    reporter.reject(t`maxUnavailable and maxSurge cannot both be 0`, 'strategy', 'rollingUpdate')
+  }
+}
+
+/** This holds for 0, for `0%`, and for a text that does not start with a number. */
+function countsAsZero(countOrPercentage: number | string): boolean {
+  if (typeof countOrPercentage === 'number') return countOrPercentage === 0
+  const percentage = Number.parseInt(countOrPercentage)
+  return percentage === 0 || Number.isNaN(percentage)
+}
+
+/** The selector must not be empty, and must match the pods of the workload's own template. */
+function validateSelector({ selector, template }: WorkloadSpec, reporter: FaultReporter): void {
+  if (!selector) return
+  const { matchLabels = {}, matchExpressions = [] } = selector
+  const selectorKeys = Object.keys(matchLabels)
+  if (selectorKeys.length === 0 && matchExpressions.length === 0)
+    reporter.reject(requiredValueReason(), 'selector')
+
+  const podLabels = template?.metadata?.labels ?? {}
+  const labelsReporter = reporter.forField('template', 'metadata', 'labels')
+  const mismatchReason = t`the selector does not match the labels of the pods`
+  const mismatchedKey = selectorKeys.find((key) => podLabels[key] !== matchLabels[key])
+  if (mismatchedKey !== undefined) {
+    labelsReporter.reject(mismatchReason, mismatchedKey)
+  } else if (!matchExpressions.every((requirement) => matchesRequirement(requirement, podLabels))) {
+    labelsReporter.reject(mismatchReason)
+  }
+}
 
 function matchesRequirement(
   { key = '', operator = '', values = [] }: ApiServerDecoded<LabelSelectorRequirement>,
@@ -35,101 +121,47 @@ function matchesRequirement(
   if (operator === 'In') return value !== undefined && values.includes(value)
   if (operator === 'NotIn') return value === undefined || !values.includes(value)
   if (operator === 'Exists') return value !== undefined
-  return operator !== 'DoesNotExist' || value === undefined
+  if (operator === 'DoesNotExist') return value === undefined
+  // An unknown operator is a fault of its own, so it does not also count as a mismatch.
+  return true
 }
-
-function checkSelector({ selector, template = {} }: Workload, reportFault: ReportFault): void {
-  if (!selector) return
-  const { matchLabels = {}, matchExpressions = [] } = selector
-  const labels = template.metadata?.labels ?? {}
-  if (Object.keys(matchLabels).length + matchExpressions.length === 0)
-    reportFault(requiredValueReason(), 'selector')
-  const mismatchedKey = Object.keys(matchLabels).find((key) => labels[key] !== matchLabels[key])
-  if (
-    mismatchedKey !== undefined ||
-    matchExpressions.some((requirement) => !matchesRequirement(requirement, labels))
-  )
-    reportFault(
-      t`the selector does not match the labels of the pods`,
-      'template',
-      'metadata',
-      'labels',
-      ...(mismatchedKey === undefined ? [] : [mismatchedKey]),
-    )
-}
-
-const parseCount = (value: number | string): number =>
-  typeof value === 'number' ? value : Number.parseInt(value) || 0
 
 /**
- * Creates the check of a Deployment or StatefulSet. `field` is the name of its update strategy, and
- * `nonRollingType` the type of strategy that is no rolling update.
+ * The pods of a StatefulSet or Deployment keep running, so they cannot use some fields that a single pod can.
  */
-const createWorkloadCheck =
-  (field: 'strategy' | 'updateStrategy', nonRollingType: string) =>
-  (workload: Workload, reportFault: ReportFault): void => {
-    checkSelector(workload, reportFault)
-    const pod = workload.template?.spec ?? {}
-    if ((pod.restartPolicy || 'Always') !== 'Always')
-      reportFault(allowedValuesReason(['Always']), 'template', 'spec', 'restartPolicy')
-    for (const key of ['activeDeadlineSeconds', 'ephemeralContainers'] as const)
-      if (!isUnsetField(pod[key])) reportFault(requiresConditionReason('kind: Pod'), 'template', 'spec', key)
-    const { type = '', rollingUpdate } = workload[field] ?? {}
-    if (rollingUpdate && type === nonRollingType)
-      reportFault(conflictsReason(`type: ${nonRollingType}`), field, 'rollingUpdate')
-    const isDeployment = field === 'strategy'
-    if (!isDeployment) return
-    // The defaults below are those of Kubernetes.
-    const { progressDeadlineSeconds = 600, minReadySeconds = 0 } = workload
-    if (progressDeadlineSeconds <= minReadySeconds)
-      reportFault(outOfRangeReason(minReadySeconds + 1, Infinity), 'progressDeadlineSeconds')
-    const { maxUnavailable = '25%', maxSurge = '25%' } = workload.strategy?.rollingUpdate ?? {}
-    if (parseCount(maxUnavailable) === 0 && parseCount(maxSurge) === 0)
-      reportFault(t`maxUnavailable and maxSurge cannot both be 0`, 'strategy', 'rollingUpdate')
+function validatePodTemplate({ template }: WorkloadSpec, workloadReporter: FaultReporter): void {
+  const pod = template?.spec ?? {}
+  const reporter = workloadReporter.forField('template', 'spec')
+  const restartPolicy = pod.restartPolicy || 'Always'
+  if (restartPolicy !== 'Always') reporter.reject(allowedValuesReason(['Always']), 'restartPolicy')
+  for (const field of ['activeDeadlineSeconds', 'ephemeralContainers'] as const) {
+    if (!isUnsetField(pod[field])) reporter.reject(requiresConditionReason('kind: Pod'), field)
   }
+}
 
-/** Pods get a label with the name of their StatefulSet and a hash of up to 10 digits. */
-const maxNameLength = 52
+function validateJobRestartPolicy({ template }: ApiServerDecoded<JobSpec>, reporter: FaultReporter): void {
+  const restartPolicy = template?.spec?.restartPolicy || 'Always'
+  if (restartPolicy === 'Always') {
+    reporter.reject(allowedValuesReason(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
+  }
+}
 
-export const workloadChecksByType: ChecksByType = {
-  StatefulSetSpec: createWorkloadCheck('updateStrategy', 'OnDelete'),
-  DeploymentSpec: createWorkloadCheck('strategy', 'Recreate'),
-  StatefulSet({ metadata, spec }: ApiServerDecoded<StatefulSet>, reportFault) {
-    if ((metadata?.name?.length ?? 0) > maxNameLength)
-      reportFault.pod(
-        t`a StatefulSet can have at most ${maxNameLength} characters in its name`,
-        'metadata',
-        'name',
-      )
-    for (const [index, claim] of (spec?.volumeClaimTemplates ?? []).entries()) {
-      const { pod: reportPodFault } = createNestedReporter(
-        reportFault,
-        'spec',
-        'volumeClaimTemplates',
-        String(index),
-        'metadata',
-      )
-      checkLabels(claim.metadata?.labels, reportPodFault, 'labels')
-      checkAnnotations(claim.metadata?.annotations, reportPodFault, 'annotations')
-    }
-  },
-  JobSpec({ template }: ApiServerDecoded<JobSpec>, reportFault) {
-    // The default of a pod, Always, is not valid here.
-    if ((template?.spec?.restartPolicy || 'Always') === 'Always')
-      reportFault(allowedValuesReason(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
-  },
-  PodDisruptionBudgetSpec(
-    { minAvailable, maxUnavailable }: ApiServerDecoded<PodDisruptionBudgetSpec>,
-    reportFault,
-  ) {
-    if (minAvailable !== undefined && maxUnavailable !== undefined)
-      reportFault(conflictsReason('minAvailable'), 'maxUnavailable')
-  },
-  HorizontalPodAutoscalerSpec(
-    { minReplicas = 1, maxReplicas = 0 }: ApiServerDecoded<HorizontalPodAutoscalerSpec>,
-    reportFault,
-  ) {
-    if (minReplicas < 1) reportFault(outOfRangeReason(1, Infinity), 'minReplicas')
-    else if (maxReplicas < minReplicas) reportFault(outOfRangeReason(minReplicas, Infinity), 'maxReplicas')
-  },
+function validateDisruptionBudget(
+  { minAvailable, maxUnavailable }: ApiServerDecoded<PodDisruptionBudgetSpec>,
+  reporter: FaultReporter,
+): void {
+  if (minAvailable !== undefined && maxUnavailable !== undefined) {
+    reporter.reject(conflictsReason('minAvailable'), 'maxUnavailable')
+  }
+}
+
+function validateReplicaRange(
+  { minReplicas = 1, maxReplicas = 0 }: ApiServerDecoded<HorizontalPodAutoscalerSpec>,
+  reporter: FaultReporter,
+): void {
+  if (minReplicas < 1) {
+    reporter.reject(outOfRangeReason(1, Infinity), 'minReplicas')
+  } else if (maxReplicas < minReplicas) {
+    reporter.reject(outOfRangeReason(minReplicas, Infinity), 'maxReplicas')
+  }
 }

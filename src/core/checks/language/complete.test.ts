@@ -1,8 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { type Completion, type Hover, listCompletions, findHover } from './complete.ts'
+import { type Completion, listCompletions } from './complete.ts'
 import { languageOf } from './language.fixture.ts'
 import type { LanguageData } from './spot.ts'
 import { marked } from './marked.fixture.ts'
+import type { Hover } from './hover.ts'
+import { findHover } from './hover.ts'
 
 let language: LanguageData
 

@@ -68,16 +68,16 @@ describe('values', () => {
 
 describe('an empty place', () => {
   it.each([
-    ['a:\n  |', 'content a "" ""'],
-    ['a:\n  b|', 'content a "b" "b"'],
-    ['a:\n  b|\nc: 1\n', 'content a "b" "b"'],
-    ['a: # why\n  |', 'content a "" ""'],
-    ['a:\n  b|\n    c: 1\n', 'content a "b" "b"'],
-    ['l:\n  - |', 'content l/0 "" ""'],
-    ['l:\n  - x|', 'content l/0 "x" "x"'],
-    ['l:\n  - a\n  - |\n  - c\n', 'content l/1 "" ""'],
-    ['l:\n  - a\n  |', 'content l "" ""'],
-    ['l:\n- - |', 'content l/0/0 "" ""'],
+    ['a:\n  |', 'undecided a "" ""'],
+    ['a:\n  b|', 'undecided a "b" "b"'],
+    ['a:\n  b|\nc: 1\n', 'undecided a "b" "b"'],
+    ['a: # why\n  |', 'undecided a "" ""'],
+    ['a:\n  b|\n    c: 1\n', 'undecided a "b" "b"'],
+    ['l:\n  - |', 'undecided l/0 "" ""'],
+    ['l:\n  - x|', 'undecided l/0 "x" "x"'],
+    ['l:\n  - a\n  - |\n  - c\n', 'undecided l/1 "" ""'],
+    ['l:\n  - a\n  |', 'undecided l "" ""'],
+    ['l:\n- - |', 'undecided l/0/0 "" ""'],
   ])('%j', (source, expected) => expect(seen(source)).toBe(expected))
 })
 

@@ -1,7 +1,8 @@
 // Completion, hover texts and problems for a values file, independent of any editor. This module is loaded on
 // demand.
 
-export { type Completion, listCompletions, type Hover, findHover } from './complete.ts'
+export { type Completion, listCompletions } from './complete.ts'
+export { type Hover, findHover } from './hover.ts'
 export { findValuesKubernetesRejects } from './rejected-values.ts'
 export { type LanguageData } from './spot.ts'
 export type { TextFix } from '../../text/values/mistakes.ts'

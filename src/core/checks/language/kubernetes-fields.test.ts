@@ -11,8 +11,8 @@ import {
 import { parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject } from '../../text/json.ts'
 import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
-import { getKubernetesForm, resolveKubernetesTypeName } from './kubernetes.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
+import { resolveKubernetesTypeName, getKubernetesForm } from './kubernetes-type-lookup.ts'
 
 /**
  * Places without a schema that Kubernetes does not define: free-form values, or the configuration of another

@@ -1,12 +1,15 @@
 // The chart copies many settings into Kubernetes objects without checking them. This file records their
 // Kubernetes types, so that the editor can complete and check them.
 
-/** Maps the dotted paths of settings to Kubernetes types. */
+/**
+ * Maps the dotted paths of settings to Kubernetes types. In a path, `*` is any key and `[]` a list item. In a
+ * type, `[]X` is a list of X, `{}X` a map whose values are X, and `X.y` the type of the field y in X.
+ */
 type TypesByPath = Readonly<Record<string, string>>
 
 const addPrefix = (prefix: string, group: TypesByPath): TypesByPath =>
   Object.fromEntries(Object.entries(group).map(([path, type]) => [`${prefix}.${path}`, type]))
-const addPrefixes = (prefixes: readonly string[], group: TypesByPath): TypesByPath =>
+const repeatUnderPrefixes = (prefixes: readonly string[], group: TypesByPath): TypesByPath =>
   Object.fromEntries(prefixes.flatMap((prefix) => Object.entries(addPrefix(prefix, group))))
 
 const resources: TypesByPath = { 'resources.limits': '{}quantity', 'resources.requests': '{}quantity' }
@@ -46,7 +49,7 @@ const plugin: TypesByPath = {
   volumeMounts: '[]VolumeMount',
   imagePullPolicy: 'Container.imagePullPolicy',
 }
-const rules: TypesByPath = { extraRules: '[]PolicyRule', overwriteRules: '[]PolicyRule' }
+const rbacRules: TypesByPath = { extraRules: '[]PolicyRule', overwriteRules: '[]PolicyRule' }
 const webhook: TypesByPath = {
   failurePolicy: 'ValidatingWebhook.failurePolicy',
   matchPolicy: 'ValidatingWebhook.matchPolicy',
@@ -59,12 +62,11 @@ const networkRule: TypesByPath = {
   egress: '[]NetworkPolicyEgressRule',
   ingress: '[]NetworkPolicyIngressRule',
 }
-const admission = 'policies.centralAdmission'
+const admissionPath = 'policies.centralAdmission'
 
 /**
- * Paths whose values are copied to Kubernetes objects unchanged, and their Kubernetes types. In paths, `*` is
- * any key and `[]` a list item. In types, `[]X` is a list, `{}X` a map, and `X.y` the type of a field. From
- * the chart's templates and Go types, 0.20 to 0.36.
+ * The settings whose values are copied to Kubernetes objects unchanged. Source: the chart's templates and Go
+ * types, 0.20 to 0.36.
  */
 export const kubernetesTypesBySetting: TypesByPath = {
   ...addPrefix('controlPlane.statefulSet', {
@@ -80,8 +82,11 @@ export const kubernetesTypesBySetting: TypesByPath = {
   ...addPrefix('controlPlane.backingStore.etcd.deploy.statefulSet', workload),
   ...addPrefix('controlPlane.coredns.deployment', { ...resources, ...scheduling }),
   ...addPrefix('controlPlane.coredns.security', security),
-  ...addPrefixes(['controlPlane.distro.k8s', 'controlPlane.distro.k3s', 'controlPlane.distro.k0s'], distro),
-  ...addPrefixes(['controlPlane.coredns.service', 'controlPlane.service'], { spec: 'ServiceSpec' }),
+  ...repeatUnderPrefixes(
+    ['controlPlane.distro.k8s', 'controlPlane.distro.k3s', 'controlPlane.distro.k0s'],
+    distro,
+  ),
+  ...repeatUnderPrefixes(['controlPlane.coredns.service', 'controlPlane.service'], { spec: 'ServiceSpec' }),
   'controlPlane.ingress.spec': 'IngressSpec',
   'controlPlane.ingress.pathType': 'HTTPIngressPath.pathType',
   ...addPrefix('controlPlane.advanced.podDisruptionBudget', {
@@ -89,19 +94,22 @@ export const kubernetesTypesBySetting: TypesByPath = {
     minAvailable: 'intOrString',
     unhealthyPodEvictionPolicy: 'PodDisruptionBudgetSpec.unhealthyPodEvictionPolicy',
   }),
-  ...addPrefixes(['controlPlane.advanced.serviceAccount', 'controlPlane.advanced.workloadServiceAccount'], {
-    imagePullSecrets: '[]LocalObjectReference',
-  }),
-  ...addPrefixes(['controlPlane.advanced.konnectivity.agent', 'deploy.kubeProxy'], {
+  ...repeatUnderPrefixes(
+    ['controlPlane.advanced.serviceAccount', 'controlPlane.advanced.workloadServiceAccount'],
+    {
+      imagePullSecrets: '[]LocalObjectReference',
+    },
+  ),
+  ...repeatUnderPrefixes(['controlPlane.advanced.konnectivity.agent', 'deploy.kubeProxy'], {
     extraEnv: '[]EnvVar',
     imagePullPolicy: 'Container.imagePullPolicy',
     nodeSelector: '{}string',
     tolerations: '[]Toleration',
   }),
-  ...addPrefixes(['deploy.cni.flannel', 'deploy.localPathProvisioner'], {
+  ...repeatUnderPrefixes(['deploy.cni.flannel', 'deploy.localPathProvisioner'], {
     imagePullPolicy: 'Container.imagePullPolicy',
   }),
-  ...addPrefixes(['plugin.*', 'plugins.*'], {
+  ...repeatUnderPrefixes(['plugin.*', 'plugins.*'], {
     ...plugin,
     'rbac.clusterRole.extraRules': '[]PolicyRule',
     'rbac.role.extraRules': '[]PolicyRule',
@@ -114,15 +122,15 @@ export const kubernetesTypesBySetting: TypesByPath = {
     readinessProbe: 'Probe',
     startupProbe: 'Probe',
   }),
-  ...addPrefixes(['rbac.clusterRole', 'rbac.role'], rules),
-  ...addPrefixes(['experimental.genericSync.clusterRole', 'experimental.genericSync.role'], {
+  ...repeatUnderPrefixes(['rbac.clusterRole', 'rbac.role'], rbacRules),
+  ...repeatUnderPrefixes(['experimental.genericSync.clusterRole', 'experimental.genericSync.role'], {
     extraRules: '[]PolicyRule',
   }),
-  ...addPrefixes(
-    [`${admission}.mutatingWebhooks[].webhooks[]`, `${admission}.validatingWebhooks[].webhooks[]`],
+  ...repeatUnderPrefixes(
+    [`${admissionPath}.mutatingWebhooks[].webhooks[]`, `${admissionPath}.validatingWebhooks[].webhooks[]`],
     webhook,
   ),
-  [`${admission}.mutatingWebhooks[].webhooks[].reinvocationPolicy`]: 'MutatingWebhook.reinvocationPolicy',
+  [`${admissionPath}.mutatingWebhooks[].webhooks[].reinvocationPolicy`]: 'MutatingWebhook.reinvocationPolicy',
   ...addPrefix('policies.limitRange', {
     default: '{}quantity',
     defaultRequest: '{}quantity',
@@ -131,11 +139,14 @@ export const kubernetesTypesBySetting: TypesByPath = {
   }),
   'policies.resourceQuota.quota': '{}quantity',
   'policies.resourceQuota.scopeSelector': 'ScopeSelector',
-  ...addPrefixes(['policies.networkPolicy.controlPlane', 'policies.networkPolicy.workload'], networkRule),
+  ...repeatUnderPrefixes(
+    ['policies.networkPolicy.controlPlane', 'policies.networkPolicy.workload'],
+    networkRule,
+  ),
   'policies.networkPolicy.extraControlPlaneRules': '[]NetworkPolicyEgressRule',
   'policies.networkPolicy.extraWorkloadRules': '[]NetworkPolicyEgressRule',
   ...addPrefix('privateNodes.autoUpgrade', { ...security, imagePullPolicy: 'Container.imagePullPolicy' }),
-  ...addPrefixes(['controlPlane.standalone.joinNode', 'privateNodes.joinNode'], {
+  ...repeatUnderPrefixes(['controlPlane.standalone.joinNode', 'privateNodes.joinNode'], {
     'nodeRegistration.taints': '[]Taint',
     'nodeRegistration.imagePullPolicy': 'Container.imagePullPolicy',
   }),

@@ -50,7 +50,7 @@ describe('rejects', () => {
     ['Affinity', { podAntiAfinity: {} }, ['unknown-field podAntiAfinity']],
     ['Affinity', [], ['wrong-type ']],
     ['[]Toleration', { key: 'a' }, ['wrong-type ']],
-    ['[]Toleration', [{ effect: 'noschedule' }], ['wrong-word 0.effect']],
+    ['[]Toleration', [{ effect: 'noschedule' }], ['invalid-enum-value 0.effect']],
     ['[]Toleration', [{ tolerationSeconds: 1.5 }], ['wrong-type 0.tolerationSeconds']],
     ['[]TopologySpreadConstraint', [{ maxSkew: 1 }], ['missing-field 0', 'missing-field 0']],
     ['[]EnvVar', [{ name: 'A', value: true }], ['wrong-type 0.value']],
@@ -63,7 +63,7 @@ describe('rejects', () => {
     ['{}string', { a: 1 }, ['wrong-type a']],
     ['Probe', { httpGet: { port: 1.5 } }, ['wrong-type httpGet.port']],
     ['SecurityContext', { capabilities: { drop: 'ALL' } }, ['wrong-type capabilities.drop']],
-    ['PodSpec.dnsPolicy', 'default', ['wrong-word ']],
+    ['PodSpec.dnsPolicy', 'default', ['invalid-enum-value ']],
     [
       'SecurityContext',
       JSON.parse('{"__proto__": 1, "constructor": 2}') as Json,

@@ -1,264 +1,194 @@
 import { t } from '../../../i18n/index.ts'
-import { findChartSetting, findSimilarName } from '../../chart/catalog/fields.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
 import { findSuccessors } from '../../chart/catalog/moves.ts'
 import { describeVersions, findOtherVersions, getReleasedMinor } from '../../chart/catalog/other-versions.ts'
 import { type HelmRejection, validateValues } from '../../chart/catalog/validate.ts'
-import { resolveScalar } from '../../text/go/read-yaml.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Path } from '../../text/json.ts'
 import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import { extractFirstDocument } from '../../text/values/documents.ts'
-import { indexTextPositions, type TextSpan, type Extent } from '../../text/values/positions.ts'
+import { indexTextPositions, type TextSpan } from '../../text/values/positions.ts'
 import type { TextFix } from '../../text/values/mistakes.ts'
-import { type YamlNode, findRepeatedKeys } from '../../text/values/nodes.ts'
+import { findRepeatedKeys } from '../../text/values/nodes.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type Unreadable, readValues } from '../../text/values/yaml.ts'
-import type { KubernetesProblem } from './kubernetes.ts'
+import {
+  buildKeySpellingQuickFix,
+  buildKubernetesQuickFix,
+  buildQuotingQuickFix,
+  type CheckedValuesFile,
+} from './quick-fixes.ts'
 import { findValuesKubernetesRejects } from './rejected-values.ts'
-import { type LanguageData, listSpotKeys, findSpot } from './spot.ts'
+import type { LanguageData } from './spot.ts'
 import { getUnderlineRange, locateSettingInText, getYamlNodeRange } from './text-place.ts'
 
 // Finds the problems that an editor underlines in a values file, each with its range and, if possible, a
-// quick fix. Start with `findValuesTextProblems`.
-
-/** A readable values text being checked. */
-interface ParsedFile {
-  readonly text: string
-  readonly root: YamlNode
-  readonly language: LanguageData
-  readonly values: JsonObject
-  /** Converts offsets to lines and columns. */
-  readonly span: (range: Extent) => TextSpan
-}
+// quick fix.
 
 /** The category of a problem in a values text. */
 export type ProblemCode =
-  | 'unreadable'
+  | 'unreadable' // The text is invalid YAML, or copying has damaged it.
   | 'duplicate-key'
   | 'unknown-key'
-  | 'removed-key'
-  | 'later-key'
-  | 'schema'
-  | 'kubernetes'
+  | 'removed-key' // Only older chart versions have the key.
+  | 'later-key' // Only newer chart versions have the key.
+  | 'schema' // The chart's schema rejects the value.
+  | 'kubernetes' // The value does not fit its Kubernetes type.
 
 /** Something in a values text that Helm, the chart or Kubernetes would reject or ignore. */
 export interface TextProblem {
   readonly code: ProblemCode
   readonly severity: 'error' | 'warning'
   readonly message: string
-  /** Empty if the problem concerns the whole text. */
+  /** The path is empty if the problem concerns the whole text. */
   readonly path: Path
   readonly range: TextSpan
   readonly fix?: TextFix
 }
 
+/**
+ * Finds everything in a values text that Helm, the chart's schema or Kubernetes would reject, and duplicate
+ * keys. Damage from copying and pasting comes first, and the rest is sorted by position.
+ */
+export function findValuesTextProblems(text: string, chartData: LanguageData): readonly TextProblem[] {
+  const cleanedPaste = cleanPaste(text, chartData.settings)
+  const unrepairableDamage = cleanedPaste.question
+  if (unrepairableDamage) return [buildPasteProblem(text, unrepairableDamage)]
+  // This version of the cleaned text keeps the line numbers of the original.
+  const problems = findProblemsInCleanText(cleanedPaste.text, chartData)
+  if (cleanedPaste.damage.length === 0) return problems
+  // The fixes were made for the cleaned text, and would miss their place in the damaged one.
+  const problemsWithoutFixes = problems.map(({ fix: _fix, ...problem }) => problem)
+  return [...listPasteProblems(text, cleanedPaste), ...problemsWithoutFixes]
+}
+
+/**
+ * Lists the damage that copying and pasting did to the text. One fix, which replaces the whole text, removes
+ * all of it.
+ */
+function listPasteProblems(text: string, cleanedPaste: CleanedPaste): readonly TextProblem[] {
+  const lastLine = text.split('\n').length
+  const range = { startLine: 1, startColumn: 1, endLine: lastLine, endColumn: getEndColumn(text, lastLine) }
+  const repairedText = cleanedPaste.file
+  const fix = { title: t`Clean up the copied text`, edits: [{ range, text: repairedText }] }
+  return cleanedPaste.damage.map((damage) => attachFix(buildPasteProblem(text, damage), fix))
+}
+
+function buildPasteProblem(text: string, { message, line }: PasteProblem): TextProblem {
+  const range = { startLine: line, startColumn: 1, endLine: line, endColumn: getEndColumn(text, line) }
+  return { code: 'unreadable', severity: 'error', message, path: [], range }
+}
+
+/** A text with invalid YAML has only that one problem. */
+function findProblemsInCleanText(text: string, chartData: LanguageData): readonly TextProblem[] {
+  const readResult = readValues(text)
+  if (!readResult.ok) return [buildInvalidYamlProblem(text, readResult)]
+  const [root] = parseYamlRoots(extractFirstDocument(text))
+  if (!root) return []
+  const positions = indexTextPositions(text)
+  const file: CheckedValuesFile = {
+    text,
+    root,
+    values: readResult.values,
+    chartData,
+    toLinesAndColumns: ({ start, end }) => positions.span(start, end),
+  }
+  const problems = [
+    ...findDuplicateKeys(file),
+    ...findChartSchemaProblems(file),
+    ...findKubernetesProblems(file),
+  ]
+  return problems.toSorted(compareByPosition)
+}
+
+function buildInvalidYamlProblem(text: string, yamlError: Unreadable): TextProblem {
+  const { message, line } = yamlError
+  const lineEndColumn = getEndColumn(text, line)
+  const startColumn = Math.min(yamlError.column, lineEndColumn)
+  // Without a known end, the rest of the line is underlined, and at least one character.
+  const endColumn = yamlError.endColumn ?? Math.max(lineEndColumn, startColumn + 1)
+  const range = { startLine: line, startColumn, endLine: line, endColumn }
+  return attachFix({ code: 'unreadable', severity: 'error', message, path: [], range }, yamlError.fix)
+}
+
 /** Finds duplicate keys in maps. Helm uses the last one and ignores the others without a message. */
-const findDuplicateKeys = ({ root, span }: ParsedFile): readonly TextProblem[] =>
-  findRepeatedKeys(root).map(({ path, earlierKeyNode }) => ({
+function findDuplicateKeys(file: CheckedValuesFile): readonly TextProblem[] {
+  return findRepeatedKeys(file.root).map(({ path, earlierKeyNode }) => ({
     code: 'duplicate-key',
     severity: 'warning',
     message: t`${formatPath(path)} is repeated further down; only the last one takes effect.`,
     path,
-    range: span(getYamlNodeRange(earlierKeyNode)),
+    range: file.toLinesAndColumns(getYamlNodeRange(earlierKeyNode)),
   }))
-
-/** Renames a key; null if the key is not in the text, or a sibling already has the new name. */
-function buildRenameFix({ root, span }: ParsedFile, path: Path, name: string): TextFix | null {
-  const { isExact, key, siblings } = locateSettingInText(root, path)
-  if (!isExact || !key || siblings.some((sibling) => sibling.key === name)) return null
-  return { title: t`Rename to ${name}`, edits: [{ range: span(getYamlNodeRange(key)), text: name }] }
 }
 
-/** For each expected type, the YAML types of unquoted scalars that satisfy it. */
-const resolvedTypes: Readonly<Record<string, readonly string[]>> = {
-  boolean: ['boolean'],
-  integer: ['int'],
-  number: ['int', 'float'],
-  'int-or-string': ['int'],
+function findChartSchemaProblems(file: CheckedValuesFile): readonly TextProblem[] {
+  const { catalog } = file.chartData
+  const overrides = minimiseOverrides(catalog.defaults, file.values)
+  const effectiveValues = coalesceValues(catalog.defaults, overrides)
+  return validateValues(catalog, effectiveValues).map((rejection) => buildSchemaProblem(file, rejection))
 }
 
-/** Adds or removes the quotes of a scalar if that gives it the expected type; null if it does not. */
-function buildQuotingFix(file: ParsedFile, node: YamlNode, path: Path, type?: string): TextFix | null {
-  const { text, language, span } = file
-  const expectedType = type ?? findChartSetting(language.catalog, path)?.type
-  if (node.kind !== 'scalar') return null
-  const sourceText = text.slice(node.startAfterAnchorAndTag, node.end)
-  const range = span(getYamlNodeRange(node))
-  const isQuoted = node.quote !== ''
-  if (!isQuoted && expectedType === 'string' && resolveScalar(sourceText).type !== 'null')
-    return { title: t`Add quotes`, edits: [{ range, text: JSON.stringify(sourceText) }] }
-  const unquotedText = sourceText.slice(1, -1)
-  const hasExpectedType =
-    expectedType !== undefined && resolvedTypes[expectedType]?.includes(resolveScalar(unquotedText).type)
-  return isQuoted && hasExpectedType
-    ? { title: t`Remove the quotes`, edits: [{ range, text: unquotedText }] }
-    : null
+function buildSchemaProblem(file: CheckedValuesFile, { path = [], message }: HelmRejection): TextProblem {
+  const chartSetting = findChartSetting(file.chartData.catalog, path)
+  const isUnknownKey = path.length > 0 && chartSetting === null
+  if (isUnknownKey) return buildUnknownKeyProblem(file, path, message)
+  const place = locateSettingInText(file.root, path)
+  const range = file.toLinesAndColumns(getUnderlineRange(file.text, place, place.isExact ? 'value' : 'key'))
+  const fix = place.isExact ? buildQuotingQuickFix(file, place.value, chartSetting?.type) : null
+  return attachFix({ code: 'schema', severity: 'error', message, path, range }, fix)
+}
+
+/** The chart version lacks the key because it was removed, was added later, or is misspelt. */
+function buildUnknownKeyProblem(file: CheckedValuesFile, path: Path, helmMessage: string): TextProblem {
+  const place = locateSettingInText(file.root, path)
+  const range = file.toLinesAndColumns(getUnderlineRange(file.text, place, 'key'))
+  const problem: TextProblem = { code: 'unknown-key', severity: 'error', message: helmMessage, path, range }
+  const versionExplanation = explainKeyOfOtherVersions(file, path)
+  if (versionExplanation) return { ...problem, ...versionExplanation }
+  return place.isExact ? attachFix(problem, buildKeySpellingQuickFix(file, path)) : problem
+}
+
+/** Returns null if no other chart version has the key. */
+function explainKeyOfOtherVersions(
+  file: CheckedValuesFile,
+  path: Path,
+): Pick<TextProblem, 'code' | 'message'> | null {
+  const { catalog } = file.chartData
+  const otherVersions = findOtherVersions(getReleasedMinor(catalog), path, getAtPath(file.values, path))
+  if (!otherVersions) return null
+  const versionSentence = describeVersions(otherVersions)
+  if (otherVersions.isTooNew) return { code: 'later-key', message: versionSentence }
+  const successorList = findSuccessors(catalog, path).map(formatPath).join(', ')
+  const message = successorList ? `${versionSentence} ${t`Use ${successorList}.`}` : versionSentence
+  return { code: 'removed-key', message }
 }
 
 /** Finds what Kubernetes would reject in the settings that the chart passes on to it. */
-function findKubernetesProblems(file: ParsedFile): readonly TextProblem[] {
-  const { text, root, span, language, values } = file
-  return findValuesKubernetesRejects(language.catalog, values).map((problem) => {
-    const { path, message } = problem
-    const place = locateSettingInText(root, path)
-    const range = span(
-      getUnderlineRange(text, place, isAboutKey(problem) || !place.isExact ? 'key' : 'value'),
-    )
-    const fix = place.isExact ? buildKubernetesFix(file, place.value, problem) : null
-    return { code: 'kubernetes', severity: 'error', message, path, range, ...(fix && { fix }) }
+function findKubernetesProblems(file: CheckedValuesFile): readonly TextProblem[] {
+  return findValuesKubernetesRejects(file.chartData.catalog, file.values).map((problem) => {
+    const { kind, path, message } = problem
+    const place = locateSettingInText(file.root, path)
+    const isAboutKey = kind === 'unknown-field' || kind === 'missing-field'
+    const underlinedPart = isAboutKey || !place.isExact ? 'key' : 'value'
+    const range = file.toLinesAndColumns(getUnderlineRange(file.text, place, underlinedPart))
+    const fix = place.isExact ? buildKubernetesQuickFix(file, place.value, problem) : null
+    return attachFix({ code: 'kubernetes', severity: 'error', message, path, range }, fix)
   })
 }
 
-const isAboutKey = ({ kind }: KubernetesProblem): boolean =>
-  kind === 'unknown-field' || kind === 'missing-field'
-
-function buildKubernetesFix(file: ParsedFile, node: YamlNode, problem: KubernetesProblem): TextFix | null {
-  const { path } = problem
-  if (problem.kind === 'wrong-type') return buildQuotingFix(file, node, path, problem.expectedForm ?? '')
-  if (problem.suggestion === null) return null
-  if (problem.kind === 'unknown-field') return buildRenameFix(file, path, problem.suggestion)
-  if (node.kind !== 'scalar') return null
-  const edits = [{ range: file.span(getYamlNodeRange(node)), text: problem.suggestion }]
-  return { title: t`Use ${problem.suggestion}`, edits }
+function attachFix(problem: TextProblem, fix: TextFix | null | undefined): TextProblem {
+  return fix ? { ...problem, fix } : problem
 }
 
-/**
- * Describes a key that the chart version does not have, because it was removed, was added later, or is
- * misspelt.
- */
-function describeUnknownKey(file: ParsedFile, { path = [], message }: HelmRejection): TextProblem {
-  const { text, root, span } = file
-  const place = locateSettingInText(root, path)
-  const lifetimeProblem = describeKeyOfOtherVersions(file, path)
-  const fix = lifetimeProblem || !place.isExact ? null : buildSpellingFix(file, path)
-  return {
-    code: lifetimeProblem?.code ?? 'unknown-key',
-    severity: 'error',
-    message: lifetimeProblem?.message ?? message,
-    path,
-    range: span(getUnderlineRange(text, place, 'key')),
-    ...(fix && { fix }),
-  }
+function compareByPosition({ range: first }: TextProblem, { range: second }: TextProblem): number {
+  return first.startLine - second.startLine || first.startColumn - second.startColumn
 }
 
-function describeKeyOfOtherVersions(
-  { language: { catalog }, values }: ParsedFile,
-  path: Path,
-): Pick<TextProblem, 'code' | 'message'> | null {
-  const otherVersions = findOtherVersions(getReleasedMinor(catalog), path, getAtPath(values, path))
-  if (!otherVersions) return null
-  const versions = describeVersions(otherVersions)
-  if (otherVersions.isTooNew) return { code: 'later-key', message: versions }
-  const successors = findSuccessors(catalog, path).map(formatPath).join(', ')
-  return { code: 'removed-key', message: successors ? `${versions} ${t`Use ${successors}.`}` : versions }
-}
-
-function buildSpellingFix(file: ParsedFile, path: Path): TextFix | null {
-  const parentSpot = findSpot(file.language, path.slice(0, -1))
-  const suggestedKey = parentSpot && findSimilarName(path.at(-1) ?? '', listSpotKeys(parentSpot))
-  return suggestedKey ? buildRenameFix(file, path, suggestedKey) : null
-}
-
-/** Lists the damage that copying and pasting did to the text. One fix removes all of it. */
-function listPasteProblems(
-  input: string,
-  { file: cleanedText, damage }: CleanedPaste,
-): readonly TextProblem[] {
-  const lines = input.split('\n')
-  const endLine = lines.length
-  const range = { startLine: 1, startColumn: 1, endLine, endColumn: (lines.at(-1)?.length ?? 0) + 1 }
-  const fix = { title: t`Clean up the copied text`, edits: [{ range, text: cleanedText }] }
-  return damage.map((damagedLine) => ({ ...describePasteDamage(input, damagedLine), fix }))
-}
-
-function describePasteDamage(input: string, { message, line }: PasteProblem): TextProblem {
-  const length = input.split('\n')[line - 1]?.length ?? 0
-  const range = { startLine: line, startColumn: 1, endLine: line, endColumn: length + 1 }
-  return { code: 'unreadable', severity: 'error', message, path: [], range }
-}
-
-function describeUnreadableText(
-  text: string,
-  { message, line, column, endColumn, fix }: Unreadable,
-): TextProblem {
-  const length = text.split('\n')[line - 1]?.length ?? 0
-  const startColumn = Math.min(column, length + 1)
-  return {
-    code: 'unreadable',
-    severity: 'error',
-    message,
-    path: [],
-    range: {
-      startLine: line,
-      startColumn,
-      endLine: line,
-      endColumn: endColumn ?? Math.max(length, startColumn) + 1,
-    },
-    ...(fix && { fix }),
-  }
-}
-
-/**
- * Finds everything in a values text that Helm, the chart's schema or Kubernetes would reject, and duplicate
- * keys, sorted by position. An unreadable text has exactly one problem.
- */
-export function findValuesTextProblems(input: string, language: LanguageData): readonly TextProblem[] {
-  const cleanedPaste = cleanPaste(input, language.settings)
-  // A `question` is damage that cannot be repaired without asking the user.
-  if (cleanedPaste.question) return [describePasteDamage(input, cleanedPaste.question)]
-  const textProblems = checkCleanText(cleanedPaste.text, language)
-  if (cleanedPaste.damage.length === 0) return textProblems
-  // Other fixes would miss their place in the damaged text.
-  return [
-    ...listPasteProblems(input, cleanedPaste),
-    ...textProblems.map(({ fix: _fix, ...problem }) => problem),
-  ]
-}
-
-function checkCleanText(text: string, language: LanguageData): readonly TextProblem[] {
-  const parsedValues = readValues(text)
-  if (!parsedValues.ok) return [describeUnreadableText(text, parsedValues)]
-  const [root] = parseYamlRoots(extractFirstDocument(text))
-  if (!root) return []
-  const { span } = indexTextPositions(text)
-  const file: ParsedFile = {
-    text,
-    root,
-    language,
-    values: parsedValues.values,
-    span: ({ start, end }) => span(start, end),
-  }
-  return [
-    ...findDuplicateKeys(file),
-    ...validateAgainstSchema(language, parsedValues.values).map((rejection) =>
-      describeRejection(file, rejection),
-    ),
-    ...findKubernetesProblems(file),
-  ].toSorted((a, b) => a.range.startLine - b.range.startLine || a.range.startColumn - b.range.startColumn)
-}
-
-function validateAgainstSchema({ catalog }: LanguageData, values: JsonObject): readonly HelmRejection[] {
-  return validateValues(
-    catalog,
-    coalesceValues(catalog.defaults, minimiseOverrides(catalog.defaults, values)),
-  )
-}
-
-function describeRejection(file: ParsedFile, rejection: HelmRejection): TextProblem {
-  const { text, root, language, span } = file
-  const { path = [], message } = rejection
-  if (path.length > 0 && findChartSetting(language.catalog, path) === null)
-    return describeUnknownKey(file, rejection)
-  const place = locateSettingInText(root, path)
-  const fix = place.isExact ? buildQuotingFix(file, place.value, path) : null
-  return {
-    code: 'schema',
-    severity: 'error',
-    message,
-    path,
-    range: span(getUnderlineRange(text, place, place.isExact ? 'value' : 'key')),
-    ...(fix && { fix }),
-  }
+/** Returns the column after the last character of a line. Lines and columns count from 1. */
+function getEndColumn(text: string, lineNumber: number): number {
+  const lineText = text.split('\n')[lineNumber - 1] ?? ''
+  return lineText.length + 1
 }

@@ -2,35 +2,70 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { checkAgainstKubernetesType, kubernetesTypeTree, type KubernetesProblem } from './kubernetes.ts'
+import { kubernetesTypeTree } from './kubernetes-type-lookup.ts'
+import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes.ts'
+
+// The chart copies some settings, such as `tolerations`, into Kubernetes objects. This file finds those
+// settings in the values, and checks them against their Kubernetes types.
 
 /**
- * Finds what Kubernetes would reject in the fields that values pass to it, unless the chart's own schema
- * reports it as well. Paths start at the root of the values.
+ * The rules receive `findKubernetesTypeProblems` as part of their input instead of importing it, because this
+ * module is loaded on demand.
+ */
+export type KubernetesCheck = typeof findValuesKubernetesRejects
+
+/** A setting that the chart passes on to Kubernetes. */
+interface PassedSetting {
+  readonly path: Path
+  readonly value: Json
+  /** Its Kubernetes type, such as `[]Toleration`. */
+  readonly typeReference: string
+}
+
+/**
+ * Finds what Kubernetes would reject in the values, unless the chart's own schema reports it as well. The
+ * paths of the problems start at the root of the values.
  */
 export function findValuesKubernetesRejects(
   catalog: Catalog,
   values: JsonObject,
 ): readonly KubernetesProblem[] {
-  const problems: KubernetesProblem[] = []
-  // Walks the values together with the tree of Kubernetes types. A node's `value` is the type of its setting,
-  // if it has one, and `below` holds its children.
-  const visit = (value: Json, path: Path, typeNode: PathTreeNode<string>): void => {
-    if (typeNode.data !== null && findChartSetting(catalog, path))
-      for (const problem of checkAgainstKubernetesType(typeNode.data, value)) {
-        const fullPath = [...path, ...problem.path]
-        const isReportedByChart = problem.kind === 'wrong-type' && problem.path.length === 0
-        if (!isReportedByChart && findChartSetting(catalog, fullPath))
-          problems.push({ ...problem, path: fullPath })
-      }
-    if (typeof value !== 'object' || value === null || typeNode.children.size === 0) return
-    for (const [segment, item] of Object.entries(value)) {
-      const childTypeNode = findChildForSegment(typeNode, segment)
-      if (childTypeNode) visit(item, [...path, segment], childTypeNode)
-    }
+  const passedSettings = listPassedSettings(values, [], kubernetesTypeTree)
+  return passedSettings.flatMap((setting) => checkPassedSetting(catalog, setting))
+}
+
+/** Walks through a value and, in step with it, through the tree that maps paths to Kubernetes types. */
+function listPassedSettings(
+  value: Json,
+  path: Path,
+  treeNode: PathTreeNode<string>,
+): readonly PassedSetting[] {
+  const settings: PassedSetting[] = []
+  const typeReference = treeNode.data
+  if (typeReference !== null) settings.push({ path, value, typeReference })
+  const isScalar = typeof value !== 'object' || value === null
+  if (isScalar || treeNode.children.size === 0) return settings
+  for (const [segment, childValue] of Object.entries(value)) {
+    const childNode = findChildForSegment(treeNode, segment)
+    if (childNode) settings.push(...listPassedSettings(childValue, [...path, segment], childNode))
   }
-  visit(values, [], kubernetesTypeTree)
+  return settings
+}
+
+function checkPassedSetting(catalog: Catalog, setting: PassedSetting): readonly KubernetesProblem[] {
+  if (!isKnownToChart(catalog, setting.path)) return []
+  const problems: KubernetesProblem[] = []
+  for (const problem of checkAgainstKubernetesType(setting.typeReference, setting.value)) {
+    // The chart's schema checks the type of the setting itself, such as that `tolerations` is a list.
+    const isWrongTypeOfWholeSetting = problem.kind === 'wrong-type' && problem.path.length === 0
+    if (isWrongTypeOfWholeSetting) continue
+    const fullPath = [...setting.path, ...problem.path]
+    if (isKnownToChart(catalog, fullPath)) problems.push({ ...problem, path: fullPath })
+  }
   return problems
 }
 
-export type KubernetesCheck = typeof findValuesKubernetesRejects
+/** The chart's schema already reports a path that it does not know. */
+function isKnownToChart(catalog: Catalog, path: Path): boolean {
+  return findChartSetting(catalog, path) !== null
+}

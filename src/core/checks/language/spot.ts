@@ -1,247 +1,209 @@
-import { t } from '../../../i18n/index.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Lifetime, KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import {
   type ChartSettingType,
   readSchemaType,
-  readItemType,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
 } from '../../chart/catalog/schema.ts'
 import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
-import { getNextMinor } from '../../text/formats/minor.ts'
 import { type Path, type Json, isObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import {
   kubernetesTypeTree,
   getKubernetesForm,
   type KubernetesForm,
+  removeListOrMapMark,
   resolveKubernetesTypeName,
   getChildKubernetesType,
-} from './kubernetes.ts'
+} from './kubernetes-type-lookup.ts'
 
-// Looks up what an editor needs to know about a setting. A `Spot` is a path in the values together with its
-// node in the chart's schema and, if the chart passes it on to Kubernetes, its Kubernetes type.
+// Looks up the type, keys and values of a setting for an editor. There are two sources: the chart's schema
+// and, for a setting that the chart passes on to Kubernetes, its Kubernetes type.
 
-/** A place in the values of a chart version, with the chart's schema and the Kubernetes type. */
+/** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface Spot {
   readonly path: Path
   readonly chart: ChartSchemaNode
-  /** Null if the chart alone defines the type. */
+  /** This is null if the chart alone defines the type. */
   readonly kubernetes: KubernetesType | null
-  /** The Kubernetes type at this place, or the one that contains this field. */
+  /**
+   * The Kubernetes struct to which the setting belongs. It is `Toleration` for `tolerations`,
+   * `tolerations[0]` and `tolerations[0].key`.
+   */
   readonly owner: string | null
   readonly isRequired: boolean
   /**
-   * The remaining subtree of the table that maps settings to Kubernetes types; undefined inside a Kubernetes
-   * type.
+   * The node of this path in the tree that maps settings to Kubernetes types. It is undefined where the tree
+   * has ended, as inside a Kubernetes type.
    */
   readonly fields: PathTreeNode<string> | undefined
 }
 
-/** The data that completions, hover texts and problems are based on. */
+/** What an editor must know about a chart version for completions, hover texts and problems. */
 export interface LanguageData {
   readonly catalog: Catalog
-  /** When a setting was added and removed, from `loadLifetimeLookup`. */
+  /** Tells in which chart versions a setting was added and removed. */
   readonly lifetimes: (path: Path) => Lifetime | null
-  /** All settings of all chart versions. */
+  /** The settings of all chart versions. */
   readonly settings: KnownSettingsTree
-  /** Help for a setting in the reader's language; undefined if there is none. */
+  /** Returns the translated help for a setting, if there is any. */
   readonly help: (path: Path) => string | undefined
-  /** Suggested values beyond those in the schemas, in display order. */
+  /** Suggests values beyond those in the schemas, in display order. */
   readonly choices?: (path: Path) => readonly string[] | undefined
-}
-
-/** Returns the chart's default, also inside free-form fields. */
-export const getSpotDefault = ({ catalog }: LanguageData, { path }: Spot): Json | undefined =>
-  getAtPath(catalog.defaults, path)
-
-const maxDefaultLength = 60
-
-/**
- * Formats the default as one line. Returns null if there is none, if it is too long, or if the spot is a
- * section.
- */
-export function formatSpotDefault(language: LanguageData, spot: Spot): string | null {
-  const value = getSpotDefault(language, spot)
-  if (value === undefined || (isObject(value) && spot.chart.schema['properties'] !== undefined)) return null
-  const text = formatValue(value)
-  return text.length > maxDefaultLength ? null : text
-}
-
-function formatValue(value: Json): string {
-  if (value === '') return '""'
-  return typeof value === 'string' ? value : JSON.stringify(value)
 }
 
 export type SpotType = ChartSettingType | KubernetesForm
 
-/** Returns the type that the chart defines, or else that of Kubernetes. */
-export function getSpotType({ chart, kubernetes }: Spot): SpotType {
-  const type = readSchemaType(chart.schema)
-  return type === 'any' && kubernetes ? getKubernetesForm(kubernetes) : type
+/** The Kubernetes side of a setting. */
+interface KubernetesTyping {
+  readonly type: KubernetesType
+  readonly nearestStructName: string | null
 }
 
-const typeNames: Readonly<Record<string, () => string>> = {
-  boolean: () => t`boolean`,
-  string: () => t`string`,
-  integer: () => t`whole number`,
-  number: () => t`number`,
-  object: () => t`map`,
-  array: () => t`list`,
-  any: () => t`any value`,
-  'string|boolean': () => t`auto, true or false`,
-  'int-or-string': () => t`whole number or string`,
-}
+/** Source: the kubernetes.io reference of well-known labels, and capabilities(7). */
+const commonValuesByField: ReadonlyMap<string, readonly string[]> = new Map([
+  ['PodAffinityTerm.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
+  ['TopologySpreadConstraint.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
+  ['EmptyDirVolumeSource.medium', ['Memory']],
+  ['PodDNSConfigOption.name', ['ndots']],
+])
 
-/** Returns the display name of a type. Names of Kubernetes types stay as they are. */
-const translateTypeName = (type: string): string => typeNames[type]?.() ?? type
-
-/** Describes the type in words: `list of Toleration`, `string`. */
-export function formatSpotType({ catalog }: LanguageData, spot: Spot): string {
-  const type = getSpotType(spot)
-  const baseName = translateTypeName(type)
-  if (type === 'array') {
-    const item = parseKubernetesType(spot.kubernetes?.item ?? '')
-    const chartItemType =
-      spot.chart.schema['type'] === 'array' ? readItemType(catalog.schema, spot.chart.schema) : undefined
-    // A Kubernetes struct has the more precise name.
-    const itemType = item.fields ? item.name : chartItemType
-    return itemType === undefined || itemType === 'any' || itemType === 'object'
-      ? baseName
-      : t`list of ${translateTypeName(itemType)}`
-  }
-  return type === 'object' && spot.kubernetes?.fields && spot.owner ? spot.owner : baseName
-}
-
-/** Describes type and default in one line. */
-export function formatSpotDetail(language: LanguageData, spot: Spot): string {
-  const defaultValue = formatSpotDefault(language, spot)
-  return [
-    formatSpotType(language, spot),
-    ...(defaultValue === null ? [] : [t`default ${defaultValue}`]),
-  ].join(' · ')
-}
-
-/** Lists the keys that a map's schema defines, in schema order. A map with free keys has none. */
-export function listSpotKeys({ chart, kubernetes }: Spot): readonly string[] {
-  const chartProperties = chart.schema['properties']
-  const kubernetesProperties = kubernetes?.fields
-  if (!isObject(chartProperties)) return Object.keys(kubernetesProperties ?? {})
-  return Object.keys(chartProperties).filter(
-    (key) => !kubernetesProperties || Object.hasOwn(kubernetesProperties, key),
-  )
-}
-
-/** Returns the spot at a path, or null if the chart version has no such setting. */
-export function findSpot(language: LanguageData, path: Path): Spot | null {
-  let spot: Spot | null = {
+/** Returns null if the chart version has no setting at the path. */
+export function findSpot(chartData: LanguageData, path: Path): Spot | null {
+  let setting: Spot | null = {
     path: [],
-    chart: getRootSchemaNode(language.catalog),
+    chart: getRootSchemaNode(chartData.catalog),
     kubernetes: null,
     owner: null,
     isRequired: false,
     fields: kubernetesTypeTree,
   }
-  for (const segment of path) spot = spot && findChildSpot(language, spot, segment)
-  return spot
+  for (const segment of path) {
+    setting = findChildSpot(chartData, setting, segment)
+    if (!setting) return null
+  }
+  return setting
 }
 
-/** Returns the spot of a key or item. Both the chart's schema and the Kubernetes type must allow it. */
-export function findChildSpot(language: LanguageData, parent: Spot, segment: string): Spot | null {
-  const chart = getChildSchemaNode(language.catalog, parent.chart, segment)
-  if (!chart) return null
-  const fields = parent.fields && findChildForSegment(parent.fields, segment)
-  const typeInfo = findChildKubernetesType(parent, segment, fields)
-  if (typeInfo === undefined) return null
+/**
+ * Returns the setting under a key or index. Returns null unless both the chart's schema and the parent's
+ * Kubernetes type allow it.
+ */
+export function findChildSpot(chartData: LanguageData, parent: Spot, segment: string): Spot | null {
+  const schemaNode = getChildSchemaNode(chartData.catalog, parent.chart, segment)
+  if (!schemaNode) return null
+  const typeTreeNode = parent.fields && findChildForSegment(parent.fields, segment)
+  const isInsideKubernetesType = parent.kubernetes !== null
+  const typing = isInsideKubernetesType ? findTypingInParent(parent, segment) : findTypingInTree(typeTreeNode)
+  if (isInsideKubernetesType && !typing) return null
+  // Kubernetes requires a field only inside its struct. A chart setting that merely borrows the type of such
+  // a field is optional.
+  const isRequiredByKubernetes = isInsideKubernetesType && typing?.type.isRequired === true
   return {
     path: [...parent.path, segment],
-    chart,
-    kubernetes: typeInfo?.type ?? null,
-    owner: typeInfo?.owner ?? null,
-    isRequired: chart.isRequired || (parent.kubernetes !== null && typeInfo?.type.isRequired === true),
-    fields,
+    chart: schemaNode,
+    kubernetes: typing?.type ?? null,
+    owner: typing?.nearestStructName ?? null,
+    isRequired: schemaNode.isRequired || isRequiredByKubernetes,
+    fields: typeTreeNode,
   }
 }
 
-/**
- * Finds the Kubernetes type one level down, from the table or the parent type. Returns null if none applies,
- * and undefined if the parent type has no such field.
- */
-function findChildKubernetesType(
-  parent: Spot,
-  segment: string,
-  fields: PathTreeNode<string> | undefined,
-): { type: KubernetesType; owner: string | null } | null | undefined {
-  if (parent.kubernetes) {
-    const childType = getChildKubernetesType(parent.kubernetes, segment)
-    if (childType === undefined) return undefined
-    const type = parseKubernetesType(childType)
-    return { type, owner: type.fields ? type.name : parent.owner }
+/** Returns null if the parent's Kubernetes type has no such field or item. */
+function findTypingInParent(parent: Spot, segment: string): KubernetesTyping | null {
+  if (!parent.kubernetes) return null
+  const typeText = getChildKubernetesType(parent.kubernetes, segment)
+  if (typeText === undefined) return null
+  const type = parseKubernetesType(typeText)
+  return { type, nearestStructName: getStructName(type) ?? parent.owner }
+}
+
+/** Returns null if the chart does not pass the setting on to Kubernetes. */
+function findTypingInTree(typeTreeNode: PathTreeNode<string> | undefined): KubernetesTyping | null {
+  // The tree has references to types, such as `[]Toleration` (a list), or to fields, such as
+  // `PodSpec.dnsPolicy`.
+  const typeReference = typeTreeNode?.data ?? null
+  if (typeReference === null) return null
+  const typeText = resolveKubernetesTypeName(typeReference)
+  if (typeText === undefined) return null
+  const [baseTypeName = ''] = removeListOrMapMark(typeReference).split('.')
+  return {
+    type: parseKubernetesType(typeText),
+    nearestStructName: getStructName(parseKubernetesType(baseTypeName)),
   }
-  const name = fields?.data ?? null
-  const text = name === null ? undefined : resolveKubernetesTypeName(name)
-  if (name === null || text === undefined) return null
-  // Both `[]Toleration` and `Toleration.key` have the owner `Toleration`. Only a struct can be an owner.
-  const owner = parseKubernetesType(name.replace(/^\[\]|^\{\}|\..*$/g, ''))
-  return { type: parseKubernetesType(text), owner: owner.fields ? owner.name : null }
+}
+
+function getStructName(type: KubernetesType): string | null {
+  const isStruct = type.fields !== null
+  return isStruct ? type.name : null
+}
+
+/** Returns the chart's default, also inside maps whose keys the schema does not define. */
+export function getSpotDefault({ catalog }: LanguageData, setting: Spot): Json | undefined {
+  return getAtPath(catalog.defaults, setting.path)
+}
+
+/** Returns the type that the chart defines, or else that of Kubernetes. */
+export function getSpotType(setting: Spot): SpotType {
+  const chartType = readSchemaType(setting.chart.schema)
+  if (chartType === 'any' && setting.kubernetes) return getKubernetesForm(setting.kubernetes)
+  return chartType
 }
 
 /**
- * Checks whether the chart rejects a setting that its schema still has, or a map whose settings are all
- * rejected.
+ * Lists the keys that both the chart and Kubernetes define for a map, in schema order. A map that takes any
+ * key has none.
  */
-export function isSpotRejected(language: LanguageData, spot: Spot): boolean {
-  const keys = spot.kubernetes ? [] : listSpotKeys(spot)
-  const areAllKeysRejected =
-    keys.length > 0 && keys.every((key) => findChildSpot(language, spot, key)?.chart.isRejectedByChart)
-  return spot.chart.isRejectedByChart || areAllKeysRejected
-}
-
-/** Says which chart versions have a setting. */
-export function formatSettingLifetime({ first, last }: Lifetime): string {
-  // Nothing is known about versions before the oldest one.
-  const since = first === '0.20' ? t`0.20 or earlier` : first
-  return last === null
-    ? t`Available since ${since}.`
-    : t`Available from ${since} to ${last}; removed in ${getNextMinor(last)}.`
+export function listSpotKeys(setting: Spot): readonly string[] {
+  const chartProperties = setting.chart.schema['properties']
+  const kubernetesFields = setting.kubernetes?.fields
+  if (!isObject(chartProperties)) return Object.keys(kubernetesFields ?? {})
+  const chartKeys = Object.keys(chartProperties)
+  if (!kubernetesFields) return chartKeys
+  return chartKeys.filter((key) => Object.hasOwn(kubernetesFields, key))
 }
 
 /**
- * Suggests keys for a map with free keys: those of the default, and resource names if it takes quantities.
+ * Checks whether a setting is still in the schema although the chart refuses to render with it. A map also
+ * counts if that holds for all its settings.
  */
-export function listCommonSpotKeys(language: LanguageData, spot: Spot): readonly string[] {
-  const defaultValue = getSpotDefault(language, spot)
-  const takesQuantities = spot.kubernetes?.name === '{}' && spot.kubernetes.item === 'quantity'
-  const resources =
-    spot.owner === 'VolumeResourceRequirements' ? ['storage'] : ['cpu', 'memory', 'ephemeral-storage']
-  return [
-    ...new Set([
-      ...(takesQuantities ? resources : []),
-      ...(isObject(defaultValue) ? Object.keys(defaultValue) : []),
-    ]),
-  ]
+export function isSpotRejected(chartData: LanguageData, setting: Spot): boolean {
+  if (setting.chart.isRejectedByChart) return true
+  if (setting.kubernetes) return false
+  const keys = listSpotKeys(setting)
+  return (
+    keys.length > 0 && keys.every((key) => findChildSpot(chartData, setting, key)?.chart.isRejectedByChart)
+  )
 }
 
 /**
- * Common values for string fields, by type and field (kubernetes.io reference: well-known labels,
- * capabilities(7)).
+ * Suggests keys for a map that takes any key: resource names if it takes quantities, and the keys of its
+ * default.
  */
-const commonValues: Readonly<Record<string, readonly string[]>> = {
-  'PodAffinityTerm.topologyKey': ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'],
-  'TopologySpreadConstraint.topologyKey': ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'],
-  'EmptyDirVolumeSource.medium': ['Memory'],
-  'PodDNSConfigOption.name': ['ndots'],
+export function listCommonSpotKeys(chartData: LanguageData, setting: Spot): readonly string[] {
+  const defaultValue = getSpotDefault(chartData, setting)
+  const defaultKeys = isObject(defaultValue) ? Object.keys(defaultValue) : []
+  return [...new Set([...listCommonResourceNames(setting), ...defaultKeys])]
+}
+
+function listCommonResourceNames(setting: Spot): readonly string[] {
+  const isMapOfQuantities = setting.kubernetes?.name === '{}' && setting.kubernetes.item === 'quantity'
+  if (!isMapOfQuantities) return []
+  return setting.owner === 'VolumeResourceRequirements' ? ['storage'] : ['cpu', 'memory', 'ephemeral-storage']
 }
 
 /** Suggests values for a string field that also accepts others. */
-export function listCommonSpotValues({ owner, path }: Spot): readonly string[] {
-  const field = `${owner ?? ''}.${path.at(-1) ?? ''}`
-  return Object.hasOwn(commonValues, field) ? (commonValues[field] ?? []) : []
+export function listCommonSpotValues(setting: Spot): readonly string[] {
+  const structName = setting.owner ?? ''
+  const fieldName = setting.path.at(-1) ?? ''
+  return commonValuesByField.get(`${structName}.${fieldName}`) ?? []
 }
 
 /** Lists the only values that Kubernetes accepts, or nothing if the field is not an enumeration. */
-export const listSpotEnumValues = ({ kubernetes }: Spot): readonly string[] =>
-  kubernetes?.enumValues?.filter((word) => word !== '') ?? []
+export function listSpotEnumValues(setting: Spot): readonly string[] {
+  const enumValues = setting.kubernetes?.enumValues ?? []
+  return enumValues.filter((value) => value !== '')
+}

@@ -34,8 +34,9 @@ export function getUnderlineRange(text: string, { key, value }: TextPlace, part:
   const isScalar = value.kind === 'scalar' || value.kind === 'alias'
   if (key && (part === 'key' || !isScalar)) return getYamlNodeRange(key)
   const { start, end } = getYamlNodeRange(value)
-  const newline = text.indexOf('\n', start)
-  return { start, end: newline < 0 ? end : Math.max(start, Math.min(end, newline)) }
+  const newlineOffset = text.indexOf('\n', start)
+  const continuesOnNextLine = newlineOffset >= 0 && newlineOffset < end
+  return { start, end: continuesOnNextLine ? newlineOffset : end }
 }
 
 /** Returns the range of a key or value, with its quotes but without anchor and tag. */

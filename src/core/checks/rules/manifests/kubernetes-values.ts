@@ -87,7 +87,8 @@ function suggestFix(overrides: JsonObject, rejection: KubernetesProblem): Fix | 
     return fix.safe(t`Use ${JSON.stringify(convertedValue)}`, editValue.set(path, convertedValue))
   }
   if (validSpelling === null) return null
-  if (kind === 'wrong-word') return fix.safe(t`Use ${validSpelling}`, editValue.set(path, validSpelling))
+  if (kind === 'invalid-enum-value')
+    return fix.safe(t`Use ${validSpelling}`, editValue.set(path, validSpelling))
   if (kind !== 'unknown-field') return null
 
   const renamedPath = [...path.slice(0, -1), validSpelling]

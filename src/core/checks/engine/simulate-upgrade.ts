@@ -1,0 +1,100 @@
+import { applyEditToValues } from '../../apply.ts'
+import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
+import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.ts'
+import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
+import { listChangeEffects } from '../../cluster/changes/effects.ts'
+import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
+import type { Edit } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { isSameJson } from '../../text/values/tree.ts'
+import type { RuleContext } from './rule.ts'
+import { removeSchemaViolations } from './schema-valid-edits.ts'
+
+// Predicts what edits of the values would do to a running virtual cluster. It renders the chart with and
+// without the edits, and compares the risks of the two upgrades.
+
+export type UpgradeOutcome =
+  | 'harmless' // The edits add no risk.
+  | 'needs-manual-steps' // Kubernetes rejects the change, but it can be made by hand.
+  | 'harmful' // The change would lose data or stop the virtual cluster.
+  | 'unknown' // Helm rejects the values even without the edits, so there is nothing to compare.
+
+export type SimulateUpgrade = (edits: readonly Edit[]) => UpgradeOutcome
+
+interface UpgradeRisks {
+  readonly effects: readonly ChangeEffect[]
+  /** Each field is written with its object, as in `StatefulSet demo spec serviceName`. */
+  readonly changedImmutableFields: readonly string[]
+}
+
+/** These effects are only warnings if the user makes the change, but no fix may have them without asking. */
+const irreversibleEffects: ReadonlySet<EffectName> = new Set([
+  'address-lost',
+  'charts-uninstalled',
+  'classes-deleted',
+  'distro-converted',
+  'distro-converted-late',
+  'files-of-another-user',
+  'manifests-deleted',
+  'nodes-deleted',
+  'services-deleted',
+  'store-copied',
+])
+
+/**
+ * Returns null for a new installation: the context has a render function only if a virtual cluster may be
+ * running.
+ */
+export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | null {
+  const render = context.changes?.render ?? context.renderRelease
+  if (!render) return null
+  const renderValidValues = (values: JsonObject): RenderedRelease =>
+    render(removeSchemaViolations(context, values))
+  const uneditedRelease = renderValidValues(context.overrides)
+  // If the running values are unknown, assume that they are those of the file.
+  const runningRelease = context.changes?.runningRelease ?? uneditedRelease
+  const risksWithoutEdits = findUpgradeRisks(runningRelease, uneditedRelease)
+  return (edits) => {
+    if (edits.length === 0) return 'harmless'
+    if (uneditedRelease.helmRejections.length > 0) return 'unknown'
+    const editedRelease = renderValidValues(edits.reduce(applyEditToValues, context.overrides))
+    return judgeAddedRisks(risksWithoutEdits, findUpgradeRisks(runningRelease, editedRelease))
+  }
+}
+
+function findUpgradeRisks(runningRelease: RenderedRelease, newRelease: RenderedRelease): UpgradeRisks {
+  const effects = listChangeEffects(runningRelease, newRelease).filter(
+    (effect) => effect.severity === 'error' || irreversibleEffects.has(effect.name),
+  )
+  const changedObjects = compareManifests(runningRelease.manifests, newRelease.manifests).changed
+  const changedImmutableFields = changedObjects.flatMap((change) =>
+    change.rejectedFields.map(({ path }) => [change.after.kind, change.after.name, ...path].join(' ')),
+  )
+  return { effects, changedImmutableFields }
+}
+
+function judgeAddedRisks(oldRisks: UpgradeRisks, newRisks: UpgradeRisks): UpgradeOutcome {
+  const addedEffects = newRisks.effects.filter(
+    (effect) => !oldRisks.effects.some((oldEffect) => isSameEffect(effect, oldEffect)),
+  )
+  const changesAnotherImmutableField = newRisks.changedImmutableFields.some(
+    (field) => !oldRisks.changedImmutableFields.includes(field),
+  )
+  if (addedEffects.length === 0 && !changesAnotherImmutableField) return 'harmless'
+  return addedEffects.every(canBeMadeByHand) ? 'needs-manual-steps' : 'harmful'
+}
+
+function isSameEffect(first: ChangeEffect, second: ChangeEffect): boolean {
+  return (
+    first.name === second.name &&
+    first.affectedComponent === second.affectedComponent &&
+    isSameJson(first.paths, second.paths)
+  )
+}
+
+/** Checks whether Kubernetes rejects the change only as an update, while the new value itself is valid. */
+function canBeMadeByHand(effect: ChangeEffect): boolean {
+  const isRejectedByKubernetes = getEffectGroup(effect.name) === 'refused'
+  return isRejectedByKubernetes && !needsValueCorrection(effect)
+}

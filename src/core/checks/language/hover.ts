@@ -1,0 +1,113 @@
+import { t } from '../../../i18n/index.ts'
+import { kubernetesSchemaVersion } from '../../chart/facts/kubernetes-types.ts'
+import type { Path } from '../../text/json.ts'
+import { findLineIndex, indexTextPositions, type TextSpan } from '../../text/values/positions.ts'
+import { parseTolerantly } from '../../text/values/tolerant-reader.ts'
+import type { TolerantLine, TolerantNode, TolerantTree } from '../../text/values/tolerant-tree.ts'
+import { formatPath } from '../../text/values/tree.ts'
+import { type CursorContext, findCursorContext, getTolerantNodePath } from './cursor-context.ts'
+import { unquoteFlowKey } from './flow-cursor.ts'
+import { formatSettingLifetime, formatSpotDefault, formatSpotType } from './format-setting.ts'
+import { findSpot, isSpotRejected, type LanguageData, listSpotEnumValues, type Spot } from './spot.ts'
+
+// Builds the text that an editor shows when the pointer rests on a setting in a values file.
+
+/** Information about a setting in a values text. */
+export interface Hover {
+  readonly path: Path
+  readonly range: TextSpan
+  /** Plain text, the most important line first. */
+  readonly lines: readonly string[]
+}
+
+/** The path of a setting, and the offsets of the word to highlight for it. */
+type HoveredWord = Pick<CursorContext, 'path' | 'start' | 'end'>
+
+/** Describes the setting whose key or one-line value is at an offset. Returns null if there is none. */
+export function findHover(text: string, offset: number, chartData: LanguageData): Hover | null {
+  const word = findHoveredWord(text, offset)
+  if (!word) return null
+  const { path } = word
+  const setting = findSpot(chartData, path)
+  const lines = setting ? describeSetting(chartData, setting) : describeUnknownSetting(chartData, path)
+  if (lines.length === 0) return null
+  const range = indexTextPositions(text).span(word.start, word.end)
+  return { path, range, lines: [formatPath(path), ...lines] }
+}
+
+function findHoveredWord(text: string, offset: number): HoveredWord | null {
+  const cursor = findCursorContext(text, offset)
+  if (cursor?.isFlow) return findWordInBrackets(text, cursor)
+  const node = findNodeAtOffset(parseTolerantly(text), offset)
+  if (!node) return null
+  // Inside brackets, only the case above can tell which setting is meant.
+  const isAfterOpeningBracket = node.valueKind === 'flow' && offset > node.valueStart
+  if (isAfterOpeningBracket) return null
+  return { path: getTolerantNodePath(node), start: node.start, end: node.end }
+}
+
+/** Finds the innermost setting in a value such as `{a: [1, 2]}`. */
+function findWordInBrackets(text: string, { kind, path, start, end }: CursorContext): HoveredWord | null {
+  if (start === end) return null
+  if (kind !== 'key') return { path, start, end }
+  return { path: [...path, unquoteFlowKey(text.slice(start, end))], start, end }
+}
+
+/** Finds the innermost key or list item that is at an offset, or whose value is. */
+function findNodeAtOffset(tree: TolerantTree, offset: number): TolerantNode | null {
+  const line = tree.lines[findLineIndex(tree.lineStarts, offset)]
+  // Only this kind of line has keys or dashes.
+  if (line?.kind !== 'entries') return null
+  const node = line.nodes.findLast((candidate) => isOnKeyOrValue(candidate, line, offset))
+  if (!node) return null
+  const isBareDash = node.isItem && node.valueKind === 'none'
+  return isBareDash ? null : node
+}
+
+function isOnKeyOrValue(node: TolerantNode, line: TolerantLine, offset: number): boolean {
+  const isOnKey = offset >= node.start && offset <= node.end
+  const valueEndOnLine = Math.min(node.valueEnd, line.end)
+  const isOnValue = node.valueKind !== 'none' && offset >= node.valueStart && offset <= valueEndOnLine
+  return isOnKey || isOnValue
+}
+
+function describeSetting(chartData: LanguageData, setting: Spot): readonly string[] {
+  const helpText = chartData.help(setting.path)
+  const lines = [...describeAllowedValues(chartData, setting), ...describeAvailability(chartData, setting)]
+  return helpText === undefined ? lines : [helpText, ...lines]
+}
+
+function describeAllowedValues(chartData: LanguageData, setting: Spot): readonly string[] {
+  const type = formatSpotType(chartData, setting)
+  const lines = [setting.isRequired ? t`Type: ${type}, required` : t`Type: ${type}`]
+  const extraValues = chartData.choices?.(setting.path) ?? []
+  const values = new Set([...listSpotEnumValues(setting), ...extraValues])
+  values.delete('')
+  if (values.size > 0) lines.push(t`Values: ${[...values].join(', ')}`)
+  const defaultText = formatSpotDefault(chartData, setting)
+  if (defaultText !== null) lines.push(t`Default: ${defaultText}`)
+  return lines
+}
+
+/** Says which versions have the setting, and what may keep the user from using it. */
+function describeAvailability(chartData: LanguageData, setting: Spot): readonly string[] {
+  const lines: string[] = []
+  // The fields inside a Kubernetes type do not come and go with chart versions.
+  const isInsideKubernetesType = setting.kubernetes !== null && setting.fields === undefined
+  const lifetime = isInsideKubernetesType ? null : chartData.lifetimes(setting.path)
+  if (lifetime) lines.push(formatSettingLifetime(lifetime))
+  if (setting.owner) lines.push(`Kubernetes ${kubernetesSchemaVersion}: ${setting.owner}`)
+  if (setting.chart.needsLicence) lines.push(t`Needs a licence (Pro).`)
+  if (setting.chart.isDeprecated) lines.push(t`Deprecated.`)
+  if (isSpotRejected(chartData, setting)) {
+    lines.push(t`The schema still contains it, but chart ${chartData.catalog.minor} rejects it.`)
+  }
+  return lines
+}
+
+/** A setting that this chart version lacks is described only if another version has it. */
+function describeUnknownSetting(chartData: LanguageData, path: Path): readonly string[] {
+  const lifetime = chartData.lifetimes(path)
+  if (!lifetime) return []
+  return [t`Chart ${chartData.catalog.minor} does not have this setting.`, formatSettingLifetime(lifetime)]
+}
