@@ -109,9 +109,9 @@ function bareWords(node: Node): string | null {
 
 const hasWords = (text: string): boolean => /\p{L}{2}/u.test(text)
 const keyNames = /^(Arrow(Up|Down|Left|Right)?|Home|End|Tab|Enter|Escape)$/
-/** Selectors, fonts, units, an example in YAML, and names that messages are looked up by. */
+/** Selectors, fonts, units, patterns, an example in YAML, and names that messages are looked up by. */
 const technicalText =
-  /^(Secret|StatefulSet|ClusterRole|Control plane|Backspace|[MG]i)$|monospace|:\n|^[#\w[\] :-]*(\(?input|textarea)\b/
+  /^(Secret|StatefulSet|ClusterRole|Control plane|Backspace|[MG]i|Inter|JetBrains Mono)$|^\^|monospace|:\n|^[#\w[\] :-]*(\(?input|textarea)\b/
 const looksLikeProse = (text: string): boolean =>
   !keyNames.test(text) && !technicalText.test(text) && /\p{L}{2,}[,.:;]? \p{L}|^\p{Lu}\p{Ll}+/u.test(text)
 

@@ -237,10 +237,9 @@ export const operationSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // The ID refers to the upgrade of an HTTP connection to a stream such as WebSocket, not to that of a chart.
   // Source: vcluster issues 259, 1590; vcluster-docs troubleshoot/kubectl-port-forward-ingress-issues.
   {
-    // The ID refers to the upgrade of an HTTP connection to a stream such as WebSocket, not to that of a
-    // chart.
     id: 'no-upgrade',
     precedenceGroup: 'client',
     occursInAnyCluster: true,

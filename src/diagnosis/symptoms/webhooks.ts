@@ -126,9 +126,9 @@ export const webhookSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Despite its ID, this symptom also covers Linkerd.
   // Source: vcluster issue 995.
   {
-    // Despite its ID, this symptom also covers Linkerd.
     id: 'istio-injection',
     precedenceGroup: 'connection',
     occursInAnyCluster: true,

@@ -34,14 +34,14 @@ const previous = { chart: defaultConfig.chart, values: {} }
 const fleet = { kind: 'several', names: ['a'], repository: '' } as const
 
 test.each([
-  ['helm', {}, 'apart hidden included'],
-  ['helm', { fleet }, 'apart hidden included'],
-  ['flux', { previous }, 'apart hidden included'],
+  ['helm', {}, 'separateFiles placeholders included'],
+  ['helm', { fleet }, 'separateFiles placeholders included'],
+  ['flux', { previous }, 'separateFiles placeholders included'],
   // A placeholder in base64 cannot be replaced.
-  ['manifests', {}, 'apart included'],
+  ['manifests', {}, 'separateFiles included'],
   // These read one file, which is never committed.
-  ['helm', { previous }, 'included hidden'],
-  ['docker', { tool: 'docker' }, 'included hidden'],
+  ['helm', { previous }, 'included placeholders'],
+  ['docker', { tool: 'docker' }, 'included placeholders'],
 ] as const)('%s with %j offers: %s', (target, cluster: Partial<StatedClusterFacts>, choices) => {
   const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, ...cluster } }
   const inValues = [{ path: ['token'], reason: 'name says secret' }] as const

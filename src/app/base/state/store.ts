@@ -47,7 +47,9 @@ export function selectValuesText({ config, view, areRulesLoaded }: WizardState):
  * Only the values file updates in the frame of a keystroke. Everything else waits for the rules, which keeps
  * typing fast in a large form.
  */
-export const useValuesText = (): string => wizardStore((state) => selectValuesText(resolveState(state)))
+export function useValuesText(): string {
+  return wizardStore((state) => selectValuesText(resolveState(state)))
+}
 
 /**
  * Parses a JSON text again only if it has changed. Accepts undefined, which is what
