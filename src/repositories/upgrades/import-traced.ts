@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { chartMinorsNewestStableFirst } from '../../core/chart/catalog/catalog.ts'
-import { parseVersion, satisfiesVersionRange } from '../../core/text/go/semver.ts'
+import { parseVersion } from '../../core/text/go/semver.ts'
+import { satisfiesVersionRange } from '../../core/text/go/semver-range.ts'
 import { HelmError } from '../../core/text/go/helm-error.ts'
 import {
   acceptHeaderVersion,

@@ -1,6 +1,7 @@
 import { getBaseName } from '../../text/basics.ts'
 import { decodeUtf8 } from '../../text/go/encodings.ts'
-import { compileGlob, type PackedFile } from '../../text/go/template/built-in.ts'
+import { compileGlob } from '../../text/go/glob.ts'
+import { type PackedFile } from '../../text/go/template/built-in.ts'
 
 // Applies the `.helmignore` of a chart's folder as Helm does. For a packed chart, this happened during
 // packaging.

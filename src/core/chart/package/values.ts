@@ -1,4 +1,5 @@
-import { parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
+import { parseVersion } from '../../text/go/semver.ts'
+import { satisfiesVersionRange } from '../../text/go/semver-range.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'

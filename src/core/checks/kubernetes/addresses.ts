@@ -10,12 +10,12 @@ const firstStrictKubeMinor = 36
 
 export const checkIpAddressFormat: FormatCheck = (text, { kubeMinor }) => {
   const isStrict = kubeMinor >= firstStrictKubeMinor
-  if (parseIpAddress(text, isStrict)) return ''
+  if (parseIpAddress(text, { isStrict })) return ''
   return t`use an IP address without leading zeros`
 }
 
 export const checkCidrFormat: FormatCheck = (text, { kubeMinor }) => {
   const isStrict = kubeMinor >= firstStrictKubeMinor
-  if (parseIpRange(text, isStrict)) return ''
+  if (parseIpRange(text, { isStrict })) return ''
   return t`use a range such as 10.9.8.0/24, with the first address of the range`
 }

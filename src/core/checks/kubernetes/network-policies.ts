@@ -47,7 +47,7 @@ function validateIpBlock(
     const exceptRange = parseIpRange(exceptCidr)
     if (formatFault) {
       reporter.reject(formatFault, 'except', index)
-    } else if (exceptRange && blockRange && !isProperSubrange(exceptRange, blockRange)) {
+    } else if (exceptRange && blockRange && !isProperSubrange({ outer: blockRange, inner: exceptRange })) {
       reporter.reject(t`${exceptCidr} must be a smaller range inside ${blockCidr}`, 'except', index)
     }
   }

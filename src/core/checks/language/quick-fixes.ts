@@ -1,6 +1,5 @@
 import { t } from '../../../i18n/index.ts'
 import { findSimilarName } from '../../chart/catalog/fields.ts'
-import { resolveScalar } from '../../text/go/read-yaml.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import type { TextFix } from '../../text/values/mistakes.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
@@ -8,6 +7,7 @@ import type { TextSpan, Extent } from '../../text/values/positions.ts'
 import type { KubernetesProblem } from './kubernetes.ts'
 import { type LanguageData, listSpotKeys, findSpot } from './spot.ts'
 import { locateSettingInText, getYamlNodeRange } from './text-place.ts'
+import { resolveScalar } from '../../text/go/resolve-scalar.ts'
 
 // Builds the text edits that an editor offers for a problem in a values file. Each function returns null if
 // it has no fix.

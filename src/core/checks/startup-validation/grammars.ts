@@ -55,7 +55,7 @@ export function isHostPort(text: string): boolean {
  */
 export function isIpAddressForGo(text: string): boolean {
   const rejectsLeadingZeros = !text.includes(':')
-  return parseIpAddress(text, rejectsLeadingZeros) !== null
+  return parseIpAddress(text, { isStrict: rejectsLeadingZeros }) !== null
 }
 
 /**

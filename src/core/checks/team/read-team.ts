@@ -174,13 +174,10 @@ function listPatternsOfKeyword(keyword: string, value: Json): readonly string[] 
   return []
 }
 
-/** `Regex` reports how many steps it takes to a callback. Matching an empty text needs no limit. */
-function ignoreStepCount(): void {}
-
 function isValidGoPattern(pattern: string): boolean {
   try {
     // Only an exception matters here, not whether the pattern matches.
-    new Regex(pattern, ignoreStepCount).matches('')
+    new Regex(pattern).matches('')
     return true
   } catch (error) {
     if (error instanceof HelmError) return false

@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { compareVersions, parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
+import { compareVersions, parseVersion } from '../../text/go/semver.ts'
+import { satisfiesVersionRange } from '../../text/go/semver-range.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../text/json.ts'
 import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'

@@ -1,40 +1,48 @@
 // Checks and extracts host names and IP addresses.
 
-const labelPattern = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?'
-const hostNamePattern = new RegExp(`^(?:\\*\\.)?${labelPattern}(?:\\.${labelPattern})*$`)
+const maxHostNameLength = 253
+const dnsLabel = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?'
+/** Matches `example.com` and `*.example.com`. */
+const hostNamePattern = new RegExp(`^(?:\\*\\.)?${dnsLabel}(?:\\.${dnsLabel})*$`)
 
-/**
- * Checks whether Kubernetes accepts a text as the host of an Ingress or route: a DNS name in lowercase, also
- * with a wildcard as the first label. `isRelaxed` also accepts uppercase, underscores and a final dot, which
- * certificates and resolvers do.
- */
-export function isHostName(text: string, { isRelaxed = false } = {}): boolean {
-  const host = isRelaxed ? text.toLowerCase().replaceAll('_', 'x').replace(/\.$/, '') : text
-  return host.length <= 253 && hostNamePattern.test(host) && !looksLikeIpAddress(host)
-}
-
-/** Checks whether a text is an IPv4 or IPv6 address. */
-export const looksLikeIpAddress = (text: string): boolean => ipv4Pattern.test(text) || ipv6Pattern.test(text)
-
-/** Four numbers from 0 to 255, with dots between them. */
-const ipv4Pattern = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/
-/** Hexadecimal digits, dots and at least two colons. */
+const numberUpTo255 = String.raw`(?:25[0-5]|2[0-4]\d|1?\d?\d)`
+/** Matches `10.0.0.1`. */
+const ipv4Pattern = new RegExp(`^${numberUpTo255}(?:\\.${numberUpTo255}){3}$`)
+/** Matches hexadecimal digits and dots with at least two colons, such as `fe80::1`. */
 const ipv6Pattern = /^(?=.*:.*:)[0-9a-f:.]+$/i
 
-/** Returns the host of a URL or of `host:port`, in lowercase, or null if there is none. */
-export function extractHost(text: string): string | null {
-  // Skips `scheme://` and `user@`, then captures an IPv6 address in brackets, or any other host.
-  const [, bracketedHost, plainHost] =
-    /^(?:[a-z][a-z0-9+.-]*:\/\/)?(?:[^@/]*@)?(?:\[([^\]]+)\]|([^:/?#]+))/i.exec(text.trim()) ?? []
-  return (bracketedHost ?? plainHost)?.toLowerCase() ?? null
+/** Skips an optional `scheme://` and `user@`, and captures the host of `https://[::1]:443` or `example.com/a`. */
+const urlHostPattern =
+  /^(?:[a-z][a-z0-9+.-]*:\/\/)?(?:[^@/]*@)?(?:\[(?<bracketedHost>[^\]]+)\]|(?<plainHost>[^:/?#]+))/i
+/** Matches the `/8` of `10.0.0.0/8`. */
+const prefixLengthPattern = /\/\d+$/
+
+/** Checks whether Kubernetes accepts a text as the host of an Ingress or route: a DNS name in lowercase, also with a wildcard as the first label. `isRelaxed` also accepts uppercase, underscores and a final dot, which certificates and resolvers do. */
+export function isHostName(text: string, { isRelaxed = false } = {}): boolean {
+  const host = isRelaxed ? toStrictSpelling(text) : text
+  return host.length <= maxHostNameLength && hostNamePattern.test(host) && !looksLikeIpAddress(host)
 }
 
-/**
- * Strips scheme, port and path from a text. Returns null if no valid host remains, or if the text is an IP
- * range such as `10.0.0.0/8`.
- */
+/** Lets a relaxed name pass the strict pattern. An underscore counts as a letter, so `_My.Host.` becomes `xmy.host`. */
+function toStrictSpelling(host: string): string {
+  return host.toLowerCase().replaceAll('_', 'x').replace(/\.$/, '')
+}
+
+/** Checks whether a text has the shape of an IPv4 or IPv6 address. */
+export const looksLikeIpAddress = (text: string): boolean => ipv4Pattern.test(text) || ipv6Pattern.test(text)
+
+/** Returns the host of a URL or of `host:port`, in lowercase, or null if there is none. It may be invalid. */
+export function extractHost(text: string): string | null {
+  const { bracketedHost, plainHost } = urlHostPattern.exec(text.trim())?.groups ?? {}
+  const host = bracketedHost ?? plainHost
+  return host?.toLowerCase() ?? null
+}
+
+/** Strips scheme, port and path from a text. Returns null if no valid host remains, or if the text is an IP range such as `10.0.0.0/8`. */
 export function extractValidHost(text: string): string | null {
-  if (/\/\d+$/.test(text) && !text.includes('://')) return null
+  const isIpRange = prefixLengthPattern.test(text) && !text.includes('://')
+  if (isIpRange) return null
   const host = extractHost(text)
-  return host !== null && (looksLikeIpAddress(host) || isHostName(host)) ? host : null
+  if (host === null) return null
+  return looksLikeIpAddress(host) || isHostName(host) ? host : null
 }

@@ -1,103 +1,170 @@
-// Parses IP addresses and CIDR ranges as Kubernetes does. `isStrict` selects the rules from 1.36 on, which
-// reject leading zeros, IPv4-mapped IPv6 addresses and bits beyond the prefix.
+// Parses and compares IP addresses and CIDR ranges as Kubernetes does.
 
-interface Address {
-  readonly bits: 32 | 128
+interface ParseOptions {
+  /** Selects the rules of Kubernetes 1.36 and later, which reject leading zeros, IPv4-mapped IPv6 addresses and bits beyond the prefix. */
+  readonly isStrict?: boolean
+}
+
+interface IpAddress {
+  /** The width of the address: 32 for IPv4, and 128 for IPv6. */
+  readonly addressBits: number
   readonly value: bigint
 }
-interface Range {
-  readonly bits: number
-  /** The length of the prefix. */
-  readonly length: number
-  /** The first address. */
-  readonly base: bigint
+
+interface IpRange {
+  readonly addressBits: number
+  readonly prefixLength: number
+  readonly firstAddress: bigint
 }
 
-/** Joins the groups of an address into one number. `prefix` is `0x` for hexadecimal groups. */
-const joinGroups = (parts: readonly string[], groupBits: bigint, prefix = ''): bigint =>
-  parts.reduce((sum, part) => (sum << groupBits) | BigInt(prefix + part), 0n)
+const ipv4Bits = 32
+const ipv4ByteCount = 4
+const ipv6Bits = 128
+const ipv6GroupCount = 8
+const bitsPerByte = 8n
+const bitsPerGroup = 16n
 
-function parseIpv4(text: string, isStrict: boolean): bigint | null {
-  const parts = text.split('.')
-  const isValid = parts.every(
-    (part) => /^\d+$/.test(part) && Number(part) < 256 && !(isStrict && /^0\d/.test(part)),
-  )
-  return parts.length === 4 && isValid ? joinGroups(parts, 8n) : null
-}
+/** The bits before the IPv4 address in an IPv4-mapped address, such as `::ffff:10.0.0.1`. */
+const ipv4MappedPrefix = BigInt(0xffff)
 
-function parseIpv6(text: string): bigint | null {
-  // The last 32 bits may be written as an IPv4 address. Undefined means that there is none, and null an
-  // invalid one.
-  const lastGroup = text.slice(text.lastIndexOf(':') + 1)
-  const embeddedIpv4 = lastGroup.includes('.') ? parseIpv4(lastGroup, true) : undefined
-  if (embeddedIpv4 === null) return null
-  const hex =
-    embeddedIpv4 === undefined
-      ? text
-      : text.slice(0, -lastGroup.length) +
-        `${(embeddedIpv4 >> 16n).toString(16)}:${(embeddedIpv4 & 0xffffn).toString(16)}`
-  // `::` stands for as many groups of zeros as are needed to reach 8 groups.
-  const halves = hex.split('::').map((half) => (half === '' ? [] : half.split(':')))
-  const [left = [], right] = halves
-  const omittedGroups = 8 - left.length - (right?.length ?? 0)
-  if (halves.length > 2 || (right ? omittedGroups < 1 : omittedGroups !== 0)) return null
-  const groups = [...left, ...Array.from({ length: right ? omittedGroups : 0 }, () => '0'), ...(right ?? [])]
-  return groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group)) ? joinGroups(groups, 16n, '0x') : null
-}
+const leadingZeroPattern = /^0\d/
+const ipv6GroupPattern = /^[0-9a-f]{1,4}$/i
+/** Matches `10.0.0.0/8`. */
+const rangePattern = /^(?<addressText>[^/]+)\/(?<prefixText>\d+)$/
 
-export function parseIpAddress(text: string, isStrict = false): Address | null {
+/** Returns null for an invalid address. An IPv4-mapped address yields the IPv4 address within it. */
+export function parseIpAddress(text: string, { isStrict = false }: ParseOptions = {}): IpAddress | null {
   if (!text.includes(':')) {
-    const value = parseIpv4(text, isStrict)
-    return value === null ? null : { bits: 32, value }
+    const value = parseIpv4(text, { allowsLeadingZeros: !isStrict })
+    return value === null ? null : { addressBits: ipv4Bits, value }
   }
   const value = parseIpv6(text)
   if (value === null) return null
-  // `::ffff:a.b.c.d` is an IPv4-mapped address.
-  if (value >> 32n !== 0xff_ffn) return { bits: 128, value }
-  return isStrict ? null : { bits: 32, value: value & 0xff_ff_ff_ffn }
+  const isIpv4Mapped = value >> BigInt(ipv4Bits) === ipv4MappedPrefix
+  if (!isIpv4Mapped) return { addressBits: ipv6Bits, value }
+  return isStrict ? null : { addressBits: ipv4Bits, value: BigInt.asUintN(ipv4Bits, value) }
 }
 
-export function parseIpRange(text: string, isStrict = false): Range | null {
-  const [, address = '', prefixText = ''] = /^([^/]+)\/(\d+)$/.exec(text) ?? []
-  const parsed = parseIpAddress(address, isStrict)
-  const bits = address.includes(':') ? 128 : 32
-  const length = Number(prefixText)
-  if (!parsed || length > bits || (isStrict && /^0\d/.test(prefixText))) return null
-  const hostBits = BigInt(bits - length)
-  const base = (parsed.value >> hostBits) << hostBits
-  return isStrict && base !== parsed.value ? null : { bits, length, base }
+/** Parses a range such as `10.0.0.0/8`. Returns null if it is invalid. */
+export function parseIpRange(text: string, { isStrict = false }: ParseOptions = {}): IpRange | null {
+  const { addressText = '', prefixText = '' } = rangePattern.exec(text)?.groups ?? {}
+  const address = parseIpAddress(addressText, { isStrict })
+  const addressBits = getAddressBits(addressText)
+  const prefixLength = Number(prefixText)
+  if (!address || prefixLength > addressBits) return null
+  if (isStrict && leadingZeroPattern.test(prefixText)) return null
+  const firstAddress = clearLastBits(address.value, addressBits - prefixLength)
+  const hasBitsBeyondPrefix = firstAddress !== address.value
+  if (isStrict && hasBitsBeyondPrefix) return null
+  return { addressBits, prefixLength, firstAddress }
 }
 
-export const isProperSubrange = (inner: Range, outer: Range): boolean =>
-  inner.bits === outer.bits &&
-  inner.length > outer.length &&
-  inner.base >> BigInt(outer.bits - outer.length) === outer.base >> BigInt(outer.bits - outer.length)
+/** Checks whether the inner range lies within the outer one, or is the same. A single address counts as a range, too. */
+export function containsIpRange(outerText: string, innerText: string): boolean {
+  const outer = parseRangeOrAddress(outerText)
+  const inner = parseRangeOrAddress(innerText)
+  if (!outer || !inner) return false
+  return inner.prefixLength >= outer.prefixLength && startsWithinRange({ outer, inner })
+}
 
-/** Addresses that a Service cannot have: unspecified, loopback and link-local. */
-export function isLocalAddress({ bits, value }: Address): boolean {
-  if (value === 0n) return true
-  if (bits === 32) {
-    const isLoopback = value >> 24n === 127n // 127.0.0.0/8
-    const isLinkLocal = value >> 16n === 0xa9_fen // 169.254.0.0/16
-    const isLinkLocalMulticast = value >> 8n === 0xe0_00_00n // 224.0.0.0/24
-    return isLoopback || isLinkLocal || isLinkLocalMulticast
-  }
-  const isLoopback = value === 1n // ::1
-  const isLinkLocal = value >> 118n === 0x3_fan // fe80::/10
-  const isLinkLocalMulticast = value >> 120n === 0xffn && (value >> 112n) % 16n === 2n // ffx2::/16
+interface RangePair {
+  readonly outer: IpRange
+  readonly inner: IpRange
+}
+
+/** Checks whether the inner range lies within the outer one, and is smaller. */
+export function isProperSubrange({ outer, inner }: RangePair): boolean {
+  return inner.prefixLength > outer.prefixLength && startsWithinRange({ outer, inner })
+}
+
+function startsWithinRange({ outer, inner }: RangePair): boolean {
+  if (inner.addressBits !== outer.addressBits) return false
+  return clearLastBits(inner.firstAddress, outer.addressBits - outer.prefixLength) === outer.firstAddress
+}
+
+/** Checks for the addresses that a Service cannot have. */
+export function isLocalAddress({ addressBits, value }: IpAddress): boolean {
+  const isUnspecified = value === 0n
+  if (isUnspecified) return true
+  return addressBits === ipv4Bits ? isIpv4LoopbackOrLinkLocal(value) : isIpv6LoopbackOrLinkLocal(value)
+}
+
+function isIpv4LoopbackOrLinkLocal(address: bigint): boolean {
+  const firstByte = (address >> 24n) % 256n
+  const secondByte = (address >> 16n) % 256n
+  const thirdByte = (address >> 8n) % 256n
+  const isLoopback = firstByte === 127n
+  const isLinkLocal = firstByte === 169n && secondByte === 254n
+  const isLinkLocalMulticast = firstByte === 224n && secondByte === 0n && thirdByte === 0n
   return isLoopback || isLinkLocal || isLinkLocalMulticast
 }
 
-/** Checks whether a range is inside another one, or the same. A single address counts as a range, too. */
-export function containsIpRange(outer: string, inner: string): boolean {
-  const [outerRange, innerRange] = [outer, inner].map((text) =>
-    parseIpRange(text.includes('/') ? text : `${text}/${text.includes(':') ? 128 : 32}`),
-  )
-  if (!outerRange || !innerRange) return false
-  return (
-    isProperSubrange(innerRange, outerRange) ||
-    (innerRange.bits === outerRange.bits &&
-      innerRange.length === outerRange.length &&
-      innerRange.base === outerRange.base)
-  )
+function isIpv6LoopbackOrLinkLocal(address: bigint): boolean {
+  const firstGroup = Number(address >> (BigInt(ipv6Bits) - bitsPerGroup))
+  const isLoopback = address === 1n // ::1
+  const isLinkLocal = firstGroup >= 0xfe80 && firstGroup <= 0xfebf // fe80::/10
+  const isLinkLocalMulticast = (firstGroup & 0xff0f) === 0xff02 // ffx2::/16
+  return isLoopback || isLinkLocal || isLinkLocalMulticast
+}
+
+function parseRangeOrAddress(text: string): IpRange | null {
+  return parseIpRange(text.includes('/') ? text : `${text}/${getAddressBits(text)}`)
+}
+
+function getAddressBits(addressText: string): number {
+  return addressText.includes(':') ? ipv6Bits : ipv4Bits
+}
+
+function clearLastBits(value: bigint, bitCount: number): bigint {
+  return (value >> BigInt(bitCount)) << BigInt(bitCount)
+}
+
+function parseIpv4(text: string, { allowsLeadingZeros }: { allowsLeadingZeros: boolean }): bigint | null {
+  const byteTexts = text.split('.')
+  if (byteTexts.length !== ipv4ByteCount) return null
+  let address = 0n
+  for (const byteText of byteTexts) {
+    const isByte = /^\d+$/.test(byteText) && Number(byteText) < 256
+    if (!isByte) return null
+    if (!allowsLeadingZeros && leadingZeroPattern.test(byteText)) return null
+    address = (address << bitsPerByte) | BigInt(byteText)
+  }
+  return address
+}
+
+function parseIpv6(text: string): bigint | null {
+  const hexText = convertEmbeddedIpv4(text)
+  if (hexText === null) return null
+  const groups = listIpv6Groups(hexText)
+  if (groups?.length !== ipv6GroupCount) return null
+  let address = 0n
+  for (const group of groups) {
+    if (!ipv6GroupPattern.test(group)) return null
+    address = (address << bitsPerGroup) | BigInt(`0x${group}`)
+  }
+  return address
+}
+
+/** The end of an IPv6 address may be written as an IPv4 address, which never has leading zeros. This converts it to two groups: `::10.0.0.1` becomes `::a00:1`. Returns null if the IPv4 address is invalid. */
+function convertEmbeddedIpv4(text: string): string | null {
+  const lastPartStart = text.lastIndexOf(':') + 1
+  const lastPart = text.slice(lastPartStart)
+  if (!lastPart.includes('.')) return text
+  const ipv4 = parseIpv4(lastPart, { allowsLeadingZeros: false })
+  if (ipv4 === null) return null
+  const highGroup = ipv4 >> bitsPerGroup
+  const lowGroup = ipv4 - (highGroup << bitsPerGroup)
+  return `${text.slice(0, lastPartStart)}${highGroup.toString(16)}:${lowGroup.toString(16)}`
+}
+
+/** Splits an address into groups, and replaces `::` with the groups of zeros that it stands for. Returns null if `::` occurs twice, or stands for no group. */
+function listIpv6Groups(hexText: string): readonly string[] | null {
+  if (!hexText.includes('::')) return hexText.split(':')
+  const halves = hexText.split('::').map((half) => (half === '' ? [] : half.split(':')))
+  if (halves.length > 2) return null
+  const [groupsBefore = [], groupsAfter = []] = halves
+  const omittedCount = ipv6GroupCount - groupsBefore.length - groupsAfter.length
+  if (omittedCount < 1) return null
+  const zeroGroups = Array.from({ length: omittedCount }, () => '0')
+  return [...groupsBefore, ...zeroGroups, ...groupsAfter]
 }

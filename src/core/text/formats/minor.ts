@@ -1,45 +1,45 @@
-// Reads and compares chart versions (`0.36`) and Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`).
+// Reads and compares chart versions (`0.36`), Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`) and chart IDs. The ID of a built-in chart is its minor version. A chart package that the user loaded has an ID with a hash of its files, such as `0.99.0@<hash>`, or `0.36+5.1.0@<hash>` for a fork with the version 5.1.0.
 
 /**
  * Returns the second number of a version: 36 for `0.36`, 35 for `v1.35.2` or `1.35+`, or null if there is
  * none.
  */
 export function parseMinorNumber(version: string | null | undefined): number | null {
-  const match = /^v?\d+\.(\d+)/.exec(version ?? '')
-  return match ? Number(match[1]) : null
+  const minorText = /^v?\d+\.(?<minor>\d+)/.exec(version ?? '')?.groups?.['minor']
+  return minorText === undefined ? null : Number(minorText)
 }
 
 /** Returns the patch release of a version: 7 for `0.37.7`, or null if there is none. */
 export function parsePatchNumber(version: string): number | null {
-  const match = /^v?\d+\.\d+\.(\d+)/.exec(version)
-  return match ? Number(match[1]) : null
+  const patchText = /^v?\d+\.\d+\.(?<patch>\d+)/.exec(version)?.groups?.['patch']
+  return patchText === undefined ? null : Number(patchText)
 }
 
-/**
- * Checks whether a chart ID stands for a chart package that the user loaded. Such IDs contain `@`, unlike the
- * built-in versions.
- */
-export const isPackageId = (chart: string): boolean => chart.includes('@')
+/** Checks whether a chart ID stands for a chart package that the user loaded, instead of a built-in version. */
+export const isPackageId = (chartId: string): boolean => chartId.includes('@')
 
-/**
- * Returns the display name of a chart: `0.36`, or the version of a package, which stands between `+` and `@`
- * in its ID.
- */
-export const formatChartTitle = (chart: string): string => chart.replace(/^[^@]*\+|@.*$/g, '')
+/** Returns the version to show for a chart ID: `0.36` for `0.36`, and `5.1.0` for `0.36+5.1.0@<hash>`. */
+export function formatChartTitle(chartId: string): string {
+  const versionAndHash = chartId.replace(/^[^@]*\+/, '')
+  return versionAndHash.replace(/@.*$/, '')
+}
 
-/** Negative if chart minor version `a` (`0.24`) is older than `b`, 0 if they are equal. */
-export const compareMinors = (a: string, b: string): number =>
-  Number.parseInt(a) - Number.parseInt(b) || (parseMinorNumber(a) ?? -1) - (parseMinorNumber(b) ?? -1)
+/** Returns a negative number if the minor version `a` (`0.24`) is older than `b`, 0 if they are equal, else a positive one. */
+export function compareMinors(a: string, b: string): number {
+  // `parseInt` stops at the first dot, so it reads the major number.
+  const majorDifference = Number.parseInt(a) - Number.parseInt(b)
+  if (majorDifference) return majorDifference
+  // A version without a minor number comes before all that have one.
+  return (parseMinorNumber(a) ?? -1) - (parseMinorNumber(b) ?? -1)
+}
 
-/** Checks whether the chart minor version `minor` (`0.31`) is `first` or later. */
-export const isAtLeast = (minor: string, first: string): boolean => compareMinors(minor, first) >= 0
+export const isAtLeast = (minor: string, minimum: string): boolean => compareMinors(minor, minimum) >= 0
 
 /** Returns the next chart minor version: `0.33` for `0.32`. */
 export const getNextMinor = (minor: string): string => `0.${(parseMinorNumber(minor) ?? 0) + 1}`
 
-/**
- * Checks whether `version` is a later patch release of the minor version of `other`: `0.36.4` after `0.36.1`.
- */
-export const isLaterPatch = (version: string, other: string): boolean =>
-  parseMinorNumber(version) === parseMinorNumber(other) &&
-  (parsePatchNumber(version) ?? 0) > (parsePatchNumber(other) ?? 0)
+/** For example, `0.36.4` is a later patch release than the base version `0.36.1`, but `0.37.4` is not. */
+export function isLaterPatch(version: string, baseVersion: string): boolean {
+  if (parseMinorNumber(version) !== parseMinorNumber(baseVersion)) return false
+  return (parsePatchNumber(version) ?? 0) > (parsePatchNumber(baseVersion) ?? 0)
+}

@@ -70,7 +70,8 @@ export function parseLabelValue(text: string): Parsed<string> {
 }
 
 export function parsePort(text: string): Parsed<number> {
-  const natural = parseNatural(text)
-  const inRange = natural.ok && natural.value >= 1 && natural.value <= 65_535
-  return natural.ok && !inRange ? parseFailure(t`A port is a number from 1 to 65535.`) : natural
+  const wholeNumber = parseNatural(text)
+  if (!wholeNumber.ok) return wholeNumber
+  const isInRange = wholeNumber.value >= 1 && wholeNumber.value <= 65_535
+  return isInRange ? wholeNumber : parseFailure(t`A port is a number from 1 to 65535.`)
 }

@@ -1,5 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 
+// Defines the result that all parsers of field texts return, and parses whole numbers.
+
 /** The parsed value of a field, or why it is invalid: a sentence without the field's name. */
 export type Parsed<Value> =
   | { readonly ok: true; readonly value: Value }

@@ -24,7 +24,7 @@ it.each([
 
 it('accepts negative quantities if allowed', () => {
   expect(parseQuantity('-5Gi')).toMatchObject({ ok: false })
-  expect(parseQuantity('-5Gi', { negative: true })).toEqual({ ok: true, value: -5_368_709_120 })
+  expect(parseQuantity('-5Gi', { allowsNegative: true })).toEqual({ ok: true, value: -5_368_709_120 })
 })
 
 it.each([

@@ -36,56 +36,57 @@ export const decimalSuffixExponents: Readonly<Record<string, number>> = {
 /** Suffixes for powers of 1024. */
 export const binarySuffixes = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
 
-/** Captures the sign, the number, the suffix, and the exponent as in `1e3`. */
-const quantityPattern = /^([+-]?)(\d+\.?\d*|\.\d+)([A-Za-zµ]*)([+-]?\d+)?$/
+/** Matches `5Gi`, `-0.5` and `1e3`. In the last one, `e` is the suffix and `3` the exponent. */
+const quantityPattern =
+  /^(?<sign>[+-]?)(?<digits>\d+\.?\d*|\.\d+)(?<suffix>[A-Za-zµ]*)(?<exponent>[+-]?\d+)?$/
 
-/**
- * Parses a Kubernetes resource quantity: `5Gi`, `200m`, `0.5`, `1e3`. The value is in base units (bytes,
- * cores), rounded to a double, so use it for comparisons only. Negative quantities are valid, but few fields
- * accept them, so they are rejected unless allowed. Stricter than Kubernetes in one case: it reads a suffix
- * without a number as zero.
- */
-export function parseQuantity(text: string, options: { negative?: boolean } = {}): Parsed<number> {
+/** Parses a Kubernetes resource quantity: `5Gi`, `200m`, `0.5`, `1e3`. The value is in base units (bytes, cores), rounded to a double, so use it for comparisons only. Negative quantities are valid, but few fields accept them, so they are rejected unless allowed. A suffix without a number is rejected too, although Kubernetes reads it as zero. */
+export function parseQuantity(text: string, { allowsNegative = false } = {}): Parsed<number> {
   if (text === '') return parseFailure(t`Enter a quantity, such as 5Gi or 200m.`)
   if (/^\s|\s$/.test(text)) return parseFailure(t`Remove the spaces around the quantity.`)
-  const match = quantityPattern.exec(text)
-  if (!match)
+  const parts = quantityPattern.exec(text)?.groups
+  if (!parts)
     return parseFailure(
       t`A quantity is a number with an optional unit and no space, such as 5Gi, 200m or 1.5.`,
     )
-  const [, sign, digits = '', suffix = '', exponent] = match
-  const size = computeMagnitude(digits, suffix, exponent)
-  if (size === null) return parseFailure(explainUnknownSuffix(suffix + (exponent ?? '')))
-  if (!Number.isFinite(size)) return parseFailure(t`This quantity is too large.`)
-  if (sign === '-' && size > 0 && !options.negative)
-    return parseFailure(t`This quantity must not be negative.`)
-  // Unlike `-size`, `0 - size` never yields -0.
-  return parseSuccess(sign === '-' ? 0 - size : size)
+  const { sign, digits = '', suffix = '', exponent } = parts
+  const magnitude = computeMagnitude(digits, suffix, exponent)
+  if (magnitude === null) return parseFailure(explainUnknownSuffix(suffix + (exponent ?? '')))
+  if (!Number.isFinite(magnitude)) return parseFailure(t`This quantity is too large.`)
+  const isNegative = sign === '-' && magnitude > 0
+  if (isNegative && !allowsNegative) return parseFailure(t`This quantity must not be negative.`)
+  return parseSuccess(isNegative ? -magnitude : magnitude)
 }
 
+/** Returns the value of a quantity without its sign, or null if the suffix is unknown. */
 function computeMagnitude(digits: string, suffix: string, exponent: string | undefined): number | null {
   if (exponent !== undefined) return suffix === 'e' || suffix === 'E' ? Number(`${digits}e${exponent}`) : null
-  const power = binarySuffixes.indexOf(suffix)
-  if (power >= 0) return Number(digits) * 1024 ** (power + 1)
-  const factor = Object.hasOwn(decimalSuffixExponents, suffix) ? decimalSuffixExponents[suffix] : undefined
-  return factor === undefined ? null : Number(`${digits}e${factor}`)
+  if (binarySuffixes.includes(suffix)) {
+    const binaryExponent = binarySuffixes.indexOf(suffix) + 1
+    return Number(digits) * 1024 ** binaryExponent
+  }
+  if (!Object.hasOwn(decimalSuffixExponents, suffix)) return null
+  return Number(`${digits}e${decimalSuffixExponents[suffix]}`)
 }
 
 function explainUnknownSuffix(suffix: string): string {
-  const base = suffix.replace(/b$/i, '').toLowerCase()
-  const suggestion =
-    base === 'k'
-      ? 'Ki'
-      : [...binarySuffixes, 'M', 'G', 'T', 'P', 'E'].find((candidate) => candidate.toLowerCase() === base)
+  const suggestion = suggestSuffix(suffix)
   const message = t`"${suffix}" is not a valid unit; use m, k, M, G, T or Ki, Mi, Gi, Ti.`
   return suggestion ? `${message} ${t`Did you mean ${suggestion}?`}` : message
+}
+
+/** Guesses the suffix that the user meant, such as `Gi` for `GiB` and `M` for `mb`. */
+function suggestSuffix(unknownSuffix: string): string | undefined {
+  const unitPrefix = unknownSuffix.replace(/b$/i, '').toLowerCase()
+  if (unitPrefix === 'k') return 'Ki'
+  return [...binarySuffixes, 'M', 'G', 'T', 'P', 'E'].find((suffix) => suffix.toLowerCase() === unitPrefix)
 }
 
 /** Parses a Kubernetes quantity to bytes or cores; null if invalid. */
 export function quantityToNumber(value: Json | undefined): number | null {
   if (typeof value === 'number') return value
   if (typeof value !== 'string') return null
-  const parsed = parseQuantity(value, { negative: true })
+  const parsed = parseQuantity(value, { allowsNegative: true })
   return parsed.ok ? parsed.value : null
 }
 

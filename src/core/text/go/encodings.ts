@@ -1,7 +1,34 @@
 import { sha256 as hash } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 
-// UTF-8, base64 and SHA-256 with the same results as in Go, which we need to render charts exactly like Helm.
+// Encodes UTF-8, base64 and SHA-256 with the same results as Go, which we need to render charts exactly like Helm.
+
+// Browsers, workers and Node all have these two. They are declared here so that this file needs the types of none of them.
+declare function btoa(bytes: string): string
+declare function atob(encoded: string): string
+
+/** The most bytes that are passed as the arguments of one call. */
+const maxBytesPerCall = 4096
+
+const firstNonAsciiByte = 0x80
+const replacementCharacter = '\ufffd'
+
+interface DecodedCharacter {
+  readonly codePoint: number
+  readonly byteCount: number
+}
+
+/** As in Go, an invalid sequence yields the replacement character and consumes one byte. */
+const invalidSequence: DecodedCharacter = { codePoint: 0xfffd, byteCount: 1 }
+
+/** The smallest code point that needs 2, 3 or 4 bytes. A smaller one in that many bytes is invalid. */
+const minCodePointByByteCount: Readonly<Record<number, number>> = { 2: 0x80, 3: 0x800, 4: 0x10000 }
+const maxCodePoint = 0x10ffff
+
+/** In a Go string, an invalid byte is stored as this code plus the byte, which gives an unpaired surrogate. */
+const escapedByteBase = 0xdc00
+/** Captures such a stored byte: a low surrogate that does not follow a high one. */
+const escapedBytePattern = /(?<![\ud800-\udbff])([\udc80-\udcff])/
 
 /** Encodes a string as UTF-8. Unpaired surrogates become the replacement character. */
 export const encodeUtf8: (text: string) => Uint8Array = utf8ToBytes
@@ -9,119 +36,111 @@ export const encodeUtf8: (text: string) => Uint8Array = utf8ToBytes
 /** Decodes UTF-8; each invalid byte becomes the replacement character, as in Go. */
 export function decodeUtf8(bytes: Uint8Array): string {
   let text = ''
-  for (let i = 0; i < bytes.length;) {
-    const end = findAsciiEnd(bytes, i)
-    if (end > i) text += bytesToCharacters(bytes.subarray(i, end))
-    i = end
-    if (i === bytes.length || (bytes[i] ?? 0) < 0x80) continue
-    const [code, width] = decodeCharacter(bytes, i)
-    text += String.fromCodePoint(code)
-    i += width
+  let offset = 0
+  while (offset < bytes.length) {
+    const asciiLength = measureAsciiChunk(bytes, offset)
+    if (asciiLength > 0) {
+      text += bytesToCharacters(bytes.subarray(offset, offset + asciiLength))
+      offset += asciiLength
+    } else {
+      const { codePoint, byteCount } = decodeCharacter(bytes, offset)
+      text += String.fromCodePoint(codePoint)
+      offset += byteCount
+    }
   }
   return text
 }
 
-/** Maximum number of bytes passed as arguments of one call. */
-const maxBytesPerCall = 4096
-
-/**
- * Returns one character for each byte. The bytes are passed as an array, because spreading them takes 7 times
- * as long.
- */
-const bytesToCharacters = (bytes: Uint8Array): string =>
-  Reflect.apply(String.fromCharCode, null, bytes) as string
-
-function findAsciiEnd(bytes: Uint8Array, start: number): number {
+/** Counts the ASCII bytes from an offset on, up to the number that fits into one call. */
+function measureAsciiChunk(bytes: Uint8Array, start: number): number {
   const limit = Math.min(bytes.length, start + maxBytesPerCall)
   let end = start
-  while (end < limit && (bytes[end] ?? 0) < 0x80) end++
-  return end
+  while (end < limit && (bytes[end] ?? 0) < firstNonAsciiByte) end++
+  return end - start
 }
 
-/**
- * The smallest code point that needs 2, 3 or 4 bytes, by that width. A smaller one is an invalid, overlong
- * form.
- */
-const minCodeByWidth = [0, 0, 0x80, 0x800, 0x10000]
-
-/** Returns the length in bytes of the UTF-8 sequence that starts with a byte. */
-function getSequenceWidth(firstByte: number): number {
-  if (firstByte < 0x80) return 1
-  if (firstByte >= 0xf0) return 4
-  return firstByte >= 0xe0 ? 3 : 2
+/** Returns one character for each byte. The bytes are passed as an array, because spreading them takes 7 times as long. */
+function bytesToCharacters(bytes: Uint8Array): string {
+  return Reflect.apply(String.fromCharCode, null, bytes) as string
 }
 
-/**
- * Decodes one character. An invalid sequence yields the replacement character U+FFFD and consumes one byte.
- */
-function decodeCharacter(bytes: Uint8Array, start: number): readonly [code: number, width: number] {
-  const first = bytes[start] ?? 0
-  if (first < 0x80) return [first, 1]
-  const width = getSequenceWidth(first)
-  // No valid sequence starts with these bytes.
-  if (first < 0xc2 || first > 0xf4) return [0xfffd, 1]
-  let code = first & (0x7f >> width)
-  for (let i = 1; i < width; i++) {
-    const next = bytes[start + i] ?? 0
-    // Each further byte has the bits 10xxxxxx.
-    if ((next & 0xc0) !== 0x80) return [0xfffd, 1]
-    code = (code << 6) | (next & 0x3f)
+function decodeCharacter(bytes: Uint8Array, start: number): DecodedCharacter {
+  const firstByte = bytes[start] ?? 0
+  if (firstByte < firstNonAsciiByte) return { codePoint: firstByte, byteCount: 1 }
+  const canStartSequence = firstByte >= 0xc2 && firstByte <= 0xf4
+  if (!canStartSequence) return invalidSequence
+  const byteCount = getSequenceLength(firstByte)
+  // The first byte is 110xxxxx, 1110xxxx or 11110xxx, and each further one is 10xxxxxx. The x bits form the code point.
+  let codePoint = firstByte & (0b0111_1111 >> byteCount)
+  for (let index = 1; index < byteCount; index++) {
+    const byte = bytes[start + index] ?? 0
+    const isContinuationByte = (byte & 0b1100_0000) === 0b1000_0000
+    if (!isContinuationByte) return invalidSequence
+    codePoint = (codePoint << 6) | (byte & 0b0011_1111)
   }
-  const isSurrogate = code >= 0xd800 && code <= 0xdfff
-  const isValid = code >= (minCodeByWidth[width] ?? 0) && code <= 0x10ffff && !isSurrogate
-  return isValid ? [code, width] : [0xfffd, 1]
+  const isOverlong = codePoint < (minCodePointByByteCount[byteCount] ?? 0)
+  return isOverlong || !isValidCodePoint(codePoint) ? invalidSequence : { codePoint, byteCount }
 }
 
-/**
- * Go strings contain arbitrary bytes, JavaScript strings UTF-16. An invalid byte becomes an unpaired
- * surrogate (U+DC00 plus the byte), which no other string has, so that binary files survive `.Files.Get` and
- * `b64enc`.
- */
+/** Returns the number of bytes of the UTF-8 sequence that starts with a byte beyond ASCII. */
+function getSequenceLength(firstByte: number): number {
+  if (firstByte >= 0b1111_0000) return 4
+  return firstByte >= 0b1110_0000 ? 3 : 2
+}
+
+/** Checks whether UTF-8 can encode a code point: it must be within Unicode, and not a surrogate. */
+export function isValidCodePoint(codePoint: number): boolean {
+  const isSurrogate = codePoint >= 0xd800 && codePoint <= 0xdfff
+  return codePoint <= maxCodePoint && !isSurrogate
+}
+
+/** Go strings contain arbitrary bytes, JavaScript strings UTF-16. An invalid byte becomes an unpaired surrogate, which no other string has, so that binary files survive `.Files.Get` and `b64enc`. The bytes of a real replacement character are stored in the same way. */
 export function bytesToGoString(bytes: Uint8Array): string {
   const text = decodeUtf8(bytes)
-  if (!text.includes('\ufffd')) return text
-  let result = ''
-  for (let offset = 0; offset < bytes.length;) {
-    const first = bytes[offset] ?? 0
-    const width = getSequenceWidth(first)
-    const character = decodeUtf8(bytes.subarray(offset, offset + width))
-    const isValid = character.length > 0 && Array.from(character).length === 1 && character !== '\ufffd'
-    result += isValid ? character : String.fromCharCode(0xdc00 + first)
-    offset += isValid ? width : 1
+  if (!text.includes(replacementCharacter)) return text
+  let goString = ''
+  let offset = 0
+  while (offset < bytes.length) {
+    const { codePoint, byteCount } = decodeCharacter(bytes, offset)
+    if (codePoint === invalidSequence.codePoint) {
+      goString += String.fromCharCode(escapedByteBase + (bytes[offset] ?? 0))
+      offset++
+    } else {
+      goString += String.fromCodePoint(codePoint)
+      offset += byteCount
+    }
   }
-  return result
+  return goString
 }
-
-/** Checks whether a string contains invalid bytes. */
-const isBinary = (text: string): boolean => /(?<![\ud800-\udbff])[\udc80-\udcff]/.test(text)
 
 /** Reverses `bytesToGoString`. Other strings are encoded as UTF-8. */
 export function goStringToBytes(text: string): Uint8Array {
-  if (!isBinary(text)) return encodeUtf8(text)
-  // The pattern captures each invalid byte, so these are at the odd indices.
-  const pieces = text.split(/(?<![\ud800-\udbff])([\udc80-\udcff])/)
-  const parts = pieces.map((piece, i) =>
-    i % 2 === 1 ? Uint8Array.of(piece.charCodeAt(0) - 0xdc00) : encodeUtf8(piece),
-  )
-  const bytes = new Uint8Array(parts.reduce((size, part) => size + part.length, 0))
+  if (!escapedBytePattern.test(text)) return encodeUtf8(text)
+  // `split` alternates between ordinary text and the captured bytes.
+  const chunks = text.split(escapedBytePattern).map((piece, index) => {
+    const isEscapedByte = index % 2 === 1
+    return isEscapedByte ? Uint8Array.of(piece.charCodeAt(0) - escapedByteBase) : encodeUtf8(piece)
+  })
+  return joinChunks(chunks)
+}
+
+function joinChunks(chunks: readonly Uint8Array[]): Uint8Array {
+  const totalLength = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
+  const bytes = new Uint8Array(totalLength)
   let offset = 0
-  for (const part of parts) {
-    bytes.set(part, offset)
-    offset += part.length
+  for (const chunk of chunks) {
+    bytes.set(chunk, offset)
+    offset += chunk.length
   }
   return bytes
 }
 
-/** Browsers, workers and Node all have these. */
-declare function btoa(bytes: string): string
-declare function atob(encoded: string): string
-
-/**
- * Encodes the UTF-8 bytes of a string as standard base64, with padding. The config is encoded on every
- * keystroke, and is usually ASCII.
- */
-export const encodeBase64 = (text: string): string =>
-  /[\u0080-\uffff]/.test(text) ? encodeBase64Bytes(encodeUtf8(text)) : btoa(text)
+/** Encodes the UTF-8 bytes of a string as standard base64, with padding. */
+export function encodeBase64(text: string): string {
+  // ASCII needs no conversion to bytes. That saves time, because the config is encoded on every keystroke.
+  const isAscii = !/[\u0080-\uffff]/.test(text)
+  return isAscii ? btoa(text) : encodeBase64Bytes(encodeUtf8(text))
+}
 
 /** Standard base64, with padding. */
 export function encodeBase64Bytes(bytes: Uint8Array): string {
@@ -134,10 +153,7 @@ export function encodeBase64Bytes(bytes: Uint8Array): string {
 /** SHA-256 of the UTF-8 bytes of a string, in lowercase hexadecimal. Synchronous, unlike the browser's. */
 export const sha256 = (text: string): string => bytesToHex(hash(encodeUtf8(text)))
 
-/**
- * The encodings that take most of a render's time, so that the host environment can provide faster ones. Both
- * encode a string's UTF-8 bytes.
- */
+/** The encodings that take most of the time when a chart is rendered. A caller can pass faster ones, if its runtime has them. Both encode a string's UTF-8 bytes. */
 export interface FastEncodings {
   /** Standard base64, with padding. */
   base64(text: string): string
@@ -145,7 +161,7 @@ export interface FastEncodings {
   sha256(text: string): string
 }
 
-/** The built-in implementation, which runs everywhere. */
+/** The default encoders, which run in every JavaScript runtime. */
 export const builtInEncodings: FastEncodings = { base64: encodeBase64, sha256 }
 
 /** Standard base64 with padding; line breaks are ignored, spaces are not. */
@@ -154,11 +170,12 @@ export function isBase64(text: string): boolean {
   return compact.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(compact)
 }
 
-/** Decodes standard base64 to UTF-8 text and ignores newlines. Null if it is invalid. */
+/** Decodes standard base64 to text, and ignores newlines. Returns null if the base64 or its UTF-8 is invalid. */
 export function decodeBase64(encoded: string): string | null {
   const bytes = decodeBase64Bytes(encoded)
-  const text = bytes && decodeUtf8(bytes)
-  return text?.includes('\ufffd') ? null : text
+  if (!bytes) return null
+  const text = decodeUtf8(bytes)
+  return text.includes(replacementCharacter) ? null : text
 }
 
 /** Decodes standard base64 to bytes. Returns null if it is invalid. */

@@ -1,140 +1,153 @@
 import { EVENT_ID, SCALAR_STYLE, CHOMPING_MODE, type Event, type ScalarEvent } from 'js-yaml'
 import { HelmError } from './helm-error.ts'
 
-// Go's YAML parser, which Helm uses, treats U+0085, U+2028 and U+2029 as line breaks, but js-yaml does not.
-// This file corrects js-yaml's results for such texts. "Folding" is how YAML joins the lines of a string.
+// Treats line breaks and blank lines as Go's YAML parser does, which Helm uses. For Go, the "Unicode breaks" U+0085, U+2028 and U+2029 end a line, but for js-yaml they do not, so most of this file corrects js-yaml's results for such texts. "Folding" is how YAML joins the lines of a string.
 
-const unicodeBreak = /[\u0085\u2028\u2029]/
-const lineBreakPattern = /\r\n|[\n\r\u0085\u2028\u2029]/g
-/** Matches one or more line breaks, with the spaces and tabs around them. */
-const breakRunPattern =
-  /(?<![ \t])[ \t]*(?:\r\n|[\n\r\u0085\u2028\u2029])(?:[ \t]*(?:\r\n|[\n\r\u0085\u2028\u2029]))*[ \t]*/g
-const documentMarker = /(?:^|[\n\r\u0085\u2028\u2029])(?:---|\.\.\.)(?:\s|$)/
+const unicodeBreak = String.raw`[\u0085\u2028\u2029]`
+const breakCharacter = String.raw`[\n\r\u0085\u2028\u2029]`
+const anyLineBreak = String.raw`(?:\r\n|${breakCharacter})`
+/** The line breaks that remain after `normalizeBreak`. */
+const normalizedBreak = String.raw`[\n\u2028\u2029]`
 
-/**
- * Checks whether a text has one of the characters that end a line in Go's parser but not in js-yaml: U+0085,
- * U+2028, U+2029.
- */
-export const hasUnicodeBreaks = (text: string): boolean => unicodeBreak.test(text)
+const unicodeBreakPattern = new RegExp(unicodeBreak)
+const allUnicodeBreaksPattern = new RegExp(unicodeBreak, 'g')
+const lineBreakPattern = new RegExp(anyLineBreak, 'g')
+const normalizedBreakPattern = new RegExp(normalizedBreak, 'g')
+/** Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a match start only at the first of several spaces, which keeps the search linear. */
+const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${anyLineBreak})+[ \t]*`, 'g')
+/** Matches line breaks between two lines that are not indented, which are the ones that a `>` block folds. */
+const foldableBreaksPattern = new RegExp(String.raw`(?<=\S)${normalizedBreak}+(?=\S)`, 'g')
+/** Matches all line breaks at the end of a text. */
+const finalBreaksPattern = new RegExp(`(?<firstBreak>${normalizedBreak})${normalizedBreak}*$`)
+/** Matches `---` or `...` at the start of a line. */
+const documentMarkerPattern = new RegExp(String.raw`(?:^|${breakCharacter})(?:---|\.\.\.)(?:\s|$)`)
+const leadingBlankLinesPattern = /^(?:[ \t]*\r?\n)+/
+/** The lookbehind keeps the search linear here, too. */
+const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
 
-/** Replaces these characters with newlines. All offsets stay the same. */
-export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(/[\u0085\u2028\u2029]/g, '\n')
-
-/** Removes blank lines at the start; the first line keeps its indentation. */
-export const trimBlankStart = (text: string): string => text.replace(/^(?:[ \t]*\r?\n)+/, '')
-
-/**
- * Removes blank lines and spaces at the end. `trimEnd` would also remove no-break spaces and byte order
- * marks, which are text in YAML.
- */
-export const trimBlankEnd = (text: string): string => text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, '')
-
-/** Returns a line break as Go reads it: only U+2028 and U+2029 are preserved. */
-const normalizeBreak = (lineBreak: string): string => (/[\u2028\u2029]/.test(lineBreak) ? lineBreak : '\n')
-
-/**
- * Returns the result of folding consecutive line breaks with the spaces around them: the first is removed,
- * unless it is U+2028 or U+2029. If nothing remains, the result is a space.
- */
-function foldRun(run: string): string {
-  const [first = '', ...laterBreaks] = (run.match(lineBreakPattern) ?? []).map(normalizeBreak)
-  const keptBreaks = (first === '\n' ? '' : first) + laterBreaks.join('')
-  return keptBreaks === '' ? ' ' : keptBreaks
-}
-
-const escapeByBreak = new Map([
+const escapesByBreak = new Map([
   ['\n', '\\n'],
   ['\u2028', '\\L'],
   ['\u2029', '\\P'],
 ])
 
-/**
- * Folds the content of a double-quoted YAML string to one line: a single line break becomes a space, several
- * lose the first one, white space around them is removed, and a backslash before a line break joins the
- * lines. Null if a document marker ends the text early.
- */
-export function foldQuotedLines(content: string): string | null {
-  const start = content.search(/[\n\r\u0085\u2028\u2029]/)
-  if (start < 0) return content
-  // U+0000 is used below to mark a backslash that joins lines, so that both can be removed at the end.
-  if (content.includes('\u0000') || documentMarker.test(content.slice(start))) return null
-  return content
-    .replace(breakRunPattern, (run, offset: number) => {
-      const joinsLines = run.search(/[ \t]/) !== 0 && followsBackslash(content, offset)
-      const keptBreaks = joinsLines
-        ? (run.match(lineBreakPattern) ?? []).slice(1).map(normalizeBreak).join('')
-        : foldRun(run)
-      return (
-        (joinsLines ? '\u0000' : '') +
-        keptBreaks.replaceAll(/[\n\u2028\u2029]/g, (end) => escapeByBreak.get(end) ?? end)
-      )
-    })
-    .replaceAll('\\\u0000', '')
-}
+export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.test(text)
 
-/** Checks whether the previous character is a backslash that is not itself escaped. */
-function followsBackslash(text: string, offset: number): boolean {
-  let slashes = 0
-  while (text.charAt(offset - 1 - slashes) === '\\') slashes++
-  return slashes % 2 === 1
-}
+/** Replaces the Unicode breaks with newlines, so that js-yaml can parse the text. All offsets stay the same. */
+export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(allUnicodeBreaksPattern, '\n')
+
+/** The first line with text keeps its indentation. */
+export const trimBlankStart = (text: string): string => text.replace(leadingBlankLinesPattern, '')
+
+/** Removes spaces, tabs and newlines at the end. `trimEnd` would also remove no-break spaces and byte order marks, which are text in YAML. */
+export const trimBlankEnd = (text: string): string => text.replace(trailingWhitespacePattern, '')
 
 /**
- * Corrects the parser events of a text with Unicode line breaks, so that it is read as in Go. `events` come
- * from parsing the text with newlines in their place. Each string that differs is appended to the source, and
- * its event is pointed there.
- * @throws TemplateError('manifest') if such a line ends a document
+ * Undoes `replaceUnicodeBreaks` in the parser events, so that each string is read as in Go. An event holds no text, only offsets into the source. So each corrected string is appended to the source as the content of a double-quoted string, and its event gets the new offsets.
+ * @throws HelmError if a Unicode break ends the document within a string
  */
 export function restoreUnicodeBreaks(
   events: readonly Event[],
-  text: string,
+  originalText: string,
 ): { readonly events: Event[]; readonly source: string } {
-  let source = `${text}\n`
-  const restored = events.map((event) => {
+  let extendedText = `${originalText}\n`
+  const correctedEvents = events.map((event) => {
     if (event.type !== EVENT_ID.SCALAR) return event
-    const content = rereadScalar(event, text)
-    if (content === null) return event
-    const valueStart = source.length
-    source += content
-    const position = { valueStart, valueEnd: source.length, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
-    return { ...event, ...position }
+    const quotedContent = correctScalar(event, originalText)
+    if (quotedContent === null) return event
+    const valueStart = extendedText.length
+    extendedText += quotedContent
+    const valueEnd = extendedText.length
+    // With `fast`, js-yaml would copy the content without decoding its escapes.
+    return { ...event, valueStart, valueEnd, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
   })
-  return { events: restored, source }
+  return { events: correctedEvents, source: extendedText }
 }
 
-/**
- * Returns the double-quoted content that represents the string as Go reads it, or null if js-yaml reads the
- * same.
- */
-function rereadScalar(event: ScalarEvent, text: string): string | null {
-  const sourceText = text.slice(Math.max(event.valueStart, 0), Math.max(event.valueEnd, 0))
-  if (!hasUnicodeBreaks(sourceText)) return null
-  if (event.style === SCALAR_STYLE.DOUBLE_QUOTED) return foldQuotedLines(sourceText) ?? throwDocumentEnd()
-  if (event.style === SCALAR_STYLE.LITERAL_BLOCK) return escapeForQuotes(readLiteralBlock(sourceText, event))
-  if (event.style === SCALAR_STYLE.FOLDED_BLOCK)
-    return escapeForQuotes(
-      readLiteralBlock(sourceText, event).replace(/(?<=\S)[\n\u2028\u2029]+(?=\S)/g, foldRun),
-    )
-  const folded = sourceText.replace(breakRunPattern, foldRun)
-  return escapeForQuotes(event.style === SCALAR_STYLE.SINGLE_QUOTED ? folded.replaceAll("''", "'") : folded)
+/** Returns a scalar as Go reads it, written as the content of a double-quoted string. Returns null if js-yaml reads the same. */
+function correctScalar(event: ScalarEvent, originalText: string): string | null {
+  const isEmptyValue = event.valueStart < 0
+  if (isEmptyValue) return null
+  const rawValue = originalText.slice(event.valueStart, event.valueEnd)
+  if (!hasUnicodeBreaks(rawValue)) return null
+  if (event.style !== SCALAR_STYLE.DOUBLE_QUOTED) return escapeForQuotes(readUnescapedScalar(rawValue, event))
+  const quotedContent = foldQuotedLines(rawValue)
+  if (quotedContent === null) throw new HelmError('manifest', 'a document marker inside of a text')
+  return quotedContent
 }
 
-function throwDocumentEnd(): never {
-  throw new HelmError('manifest', 'a document marker inside of a text')
+function escapeForQuotes(text: string): string {
+  return JSON.stringify(text).slice(1, -1)
 }
 
-const escapeForQuotes = (text: string): string => JSON.stringify(text).slice(1, -1)
+/** Reads a scalar in any of the styles that have no backslash escapes. */
+function readUnescapedScalar(rawValue: string, event: ScalarEvent): string {
+  if (event.style === SCALAR_STYLE.LITERAL_BLOCK) return readBlockLines(rawValue, event)
+  if (event.style === SCALAR_STYLE.FOLDED_BLOCK) {
+    return readBlockLines(rawValue, event).replace(foldableBreaksPattern, foldRun)
+  }
+  const foldedValue = rawValue.replace(breakRunPattern, foldRun)
+  return event.style === SCALAR_STYLE.SINGLE_QUOTED ? foldedValue.replaceAll("''", "'") : foldedValue
+}
 
-/**
- * Removes the indentation of a block text. Its chomping mode says how many final line breaks stay: all
- * (keep), one (clip) or none.
- */
-function readLiteralBlock(sourceText: string, { indent, chomping }: ScalarEvent): string {
-  const margin = new RegExp(`(^|[\\n\\r\\u0085\\u2028\\u2029]) {1,${Math.max(indent, 1)}}`, 'g')
-  const text = (indent > 0 ? sourceText.replace(margin, '$1') : sourceText).replace(
-    lineBreakPattern,
-    normalizeBreak,
-  )
-  if (chomping === CHOMPING_MODE.KEEP) return text
-  return text.replace(/([\n\u2028\u2029])[\n\u2028\u2029]*$/, chomping === CHOMPING_MODE.CLIP ? '$1' : '')
+/** Returns the lines of a `|` or `>` block without their indentation. The chomping mode says how many final line breaks stay: all (keep), one (clip) or none. */
+function readBlockLines(rawValue: string, { indent, chomping }: ScalarEvent): string {
+  const lines = removeIndentation(rawValue, indent).replace(lineBreakPattern, normalizeBreak)
+  if (chomping === CHOMPING_MODE.KEEP) return lines
+  if (chomping === CHOMPING_MODE.CLIP) return lines.replace(finalBreaksPattern, '$<firstBreak>')
+  return lines.replace(finalBreaksPattern, '')
+}
+
+function removeIndentation(lines: string, width: number): string {
+  if (width <= 0) return lines
+  const indentationPattern = new RegExp(`(?<=^|${breakCharacter}) {1,${width}}`, 'g')
+  return lines.replace(indentationPattern, '')
+}
+
+/** Folds the content of a double-quoted YAML string to one line. A backslash before a line break joins the lines without a space. Returns null if a document marker ends the string early, or if a string of several lines contains U+0000. */
+export function foldQuotedLines(content: string): string | null {
+  const firstBreakOffset = content.search(lineBreakPattern)
+  if (firstBreakOffset < 0) return content
+  if (content.includes('\u0000') || documentMarkerPattern.test(content.slice(firstBreakOffset))) return null
+  let foldedContent = ''
+  let lineStart = 0
+  for (const match of content.matchAll(breakRunPattern)) {
+    const [run] = match
+    const line = content.slice(lineStart, match.index)
+    const startsWithSpace = /^[ \t]/.test(run)
+    if (!startsWithSpace && endsInUnescapedBackslash(line)) {
+      const laterBreaks = listBreaks(run).slice(1)
+      foldedContent += line.slice(0, -1) + escapeBreaks(laterBreaks.join(''))
+    } else {
+      foldedContent += line + escapeBreaks(foldRun(run))
+    }
+    lineStart = match.index + run.length
+  }
+  return foldedContent + content.slice(lineStart)
+}
+
+function endsInUnescapedBackslash(line: string): boolean {
+  let backslashCount = 0
+  while (line.charAt(line.length - 1 - backslashCount) === '\\') backslashCount++
+  return backslashCount % 2 === 1
+}
+
+function escapeBreaks(text: string): string {
+  return text.replaceAll(normalizedBreakPattern, (lineBreak) => escapesByBreak.get(lineBreak) ?? lineBreak)
+}
+
+/** Folds a run of line breaks: one newline becomes a space, and three become two. The first break only stays if it is U+2028 or U+2029. */
+function foldRun(run: string): string {
+  const lineBreaks = listBreaks(run)
+  const keptBreaks = lineBreaks[0] === '\n' ? lineBreaks.slice(1) : lineBreaks
+  return keptBreaks.length === 0 ? ' ' : keptBreaks.join('')
+}
+
+function listBreaks(run: string): readonly string[] {
+  return (run.match(lineBreakPattern) ?? []).map(normalizeBreak)
+}
+
+/** Go preserves U+2028 and U+2029, and reads any other line break as a newline. */
+function normalizeBreak(lineBreak: string): string {
+  return lineBreak === '\u2028' || lineBreak === '\u2029' ? lineBreak : '\n'
 }

@@ -2,11 +2,11 @@ import { isObject, type Json, type JsonObject } from '../json.ts'
 import { isTruthyInGo } from './print.ts'
 import { HelmError } from './helm-error.ts'
 
+// Ports the template function `merge` of sprig, the library behind most of Helm's template functions.
+
 /**
- * sprig's `merge`: earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as
- * not set. A null in a later map is ignored. Nested maps are merged, lists are not. The arguments are not
- * changed.
- * @throws TemplateError if an argument is not a map
+ * Merges maps. Earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as not set. A null in a later map is ignored. Nested maps are merged, lists are not. The arguments are not changed.
+ * @throws HelmError if an argument is not a map
  */
 export function mergeLikeSprig(...maps: readonly (Json | undefined)[]): JsonObject {
   const [first, ...rest] = maps.map(requireMap)
@@ -16,7 +16,7 @@ export function mergeLikeSprig(...maps: readonly (Json | undefined)[]): JsonObje
 }
 
 function requireMap(value: Json | undefined): JsonObject {
-  if (isObject(value ?? null)) return value as JsonObject
+  if (isObject(value)) return value
   throw new HelmError('render', 'wrong type for value; expected map[string]interface {}')
 }
 

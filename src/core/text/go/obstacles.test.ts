@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findYamlObstacles } from './obstacles.ts'
-import { readYamlEvents } from './read-yaml.ts'
+import { readYamlEvents } from './yaml-events.ts'
 
 const repaired = (text: string): string =>
   findYamlObstacles(text, readYamlEvents).reduceRight(

@@ -1,17 +1,7 @@
-import {
-  COLLECTION_STYLE,
-  EVENT_ALIAS,
-  EVENT_MAPPING,
-  EVENT_POP,
-  EVENT_SCALAR,
-  EVENT_SEQUENCE,
-  type Event,
-  SCALAR_STYLE,
-  type ScalarEvent,
-} from 'js-yaml'
+import { EVENT_SCALAR, type Event, SCALAR_STYLE } from 'js-yaml'
+import { findMisplacedTabs } from './misplaced-tabs.ts'
 
-// Helm reads YAML with Go's parser, which is stricter than ours (js-yaml). This file finds the places where
-// the two disagree, called obstacles, and suggests a replacement for each.
+// Helm reads YAML with Go's parser, which is stricter than ours (js-yaml). This file finds the places where the two disagree, called obstacles, and suggests a replacement for each. The rules come from scannerc.go and readerc.go of go-yaml v2.
 
 /** A place that Go's YAML parser rejects or reads differently, although ours accepts it. */
 export interface Obstacle {
@@ -22,193 +12,125 @@ export interface Obstacle {
   readonly replacement: string | null
 }
 
-/**
- * A quick test for anything that can be an obstacle: a tab, a control character, `\/`, a surrogate, an odd
- * anchor or a directive.
- */
-const possibleObstacle =
-  /[\t\u007f-\u009f\ufffe\uffff]|\\\/|\\u[dD][89a-fA-F]|&[\w-]*[^\w\s,\]}-]|^%(?:YAML|TAG)\b/m
+const tabOrControlCharacter = /[\t\u007f-\u009f\ufffe\uffff]/
+const escapedSlash = /\\\//
+const escapedSurrogateStart = /\\u[dD][89a-fA-F]/
+const anchorWithInvalidCharacter = /&[\w-]*[^\w\s,\]}-]/
+const directiveStart = /^%(?:YAML|TAG)\b/m
+/** A text without any of these has no obstacle, so it need not be parsed. */
+const possibleObstaclePatterns = [
+  tabOrControlCharacter,
+  escapedSlash,
+  escapedSurrogateStart,
+  anchorWithInvalidCharacter,
+  directiveStart,
+]
 
-/**
- * Finds what only Go's parser rejects in a text that is readable for ours, in order. Sources: scannerc.go and
- * readerc.go of go-yaml v2; for tabs `yaml_parser_scan_to_next_token` and `yaml_parser_scan_plain_scalar`.
- */
+/** Matches a control character other than U+0085, which Go accepts, or a line such as `%YAML 1.2`. */
+const controlOrDirectivePattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]|^%(?:YAML|TAG)\b.*/gm
+
+/** Matches a pair of surrogates (`\ud83d\ude00`, as JSON writes an emoji), half of a pair, or the first two characters of any other escape. */
+const escapePattern =
+  /\\u(?<high>[dD][89abAB]\w\w)\\u(?<low>[dD][c-fC-F]\w\w)|\\u(?<unpaired>[dD][89a-fA-F]\w\w)|\\./gs
+
+/** Go allows only letters, digits, `-` and `_` in the name of an anchor. */
+const invalidAnchorCharacterPattern = /[^\w-]/g
+
+/** Finds what only Go's parser rejects in a text that is readable for ours, in the order of the text. */
 export function findYamlObstacles(
   text: string,
   parseEvents: (text: string) => readonly Event[],
 ): readonly Obstacle[] {
-  if (!possibleObstacle.test(text)) return []
+  if (!possibleObstaclePatterns.some((pattern) => pattern.test(text))) return []
   const events = parseEvents(text)
   return [
-    ...findForbiddenCharacters(text),
-    ...findTabsAndEscapes(text, events),
+    ...findControlsAndDirectives(text),
+    ...findTabObstacles(text, events),
+    ...findInvalidEscapes(text, events),
     ...findInvalidAnchors(text, events),
   ].toSorted((a, b) => a.start - b.start)
 }
 
-/** Control characters and directives. Go's parser accepts U+0085. */
-const findForbiddenCharacters = (text: string): readonly Obstacle[] =>
-  [...text.matchAll(/[\u007f-\u0084\u0086-\u009f\ufffe\uffff]|^%(?:YAML|TAG)\b.*/gm)].map(
-    ({ index: start, 0: match }) => ({
-      kind: match.startsWith('%') ? 'directive' : 'control',
-      start,
-      end: start + match.length,
-      replacement: '',
-    }),
-  )
-
-/**
- * Finds anchors and aliases whose names have characters other than letters, digits, `-` and `_`, and picks an
- * unused name for each.
- */
-function findInvalidAnchors(text: string, events: readonly Event[]): readonly Obstacle[] {
-  const anchors = events.flatMap((event) =>
-    'anchorStart' in event && event.anchorStart >= 0
-      ? [
-          {
-            start: event.anchorStart,
-            end: event.anchorEnd,
-            name: text.slice(event.anchorStart, event.anchorEnd),
-          },
-        ]
-      : [],
-  )
-  const names = new Set(anchors.map(({ name }) => name))
-  const newNames = new Map<string, string>()
-  return anchors.flatMap(({ start, end, name }) => {
-    let newName = newNames.get(name) ?? name.replaceAll(/[^\w-]/g, '-')
-    if (newName === name) return []
-    while (!newNames.has(name) && names.has(newName)) newName += `-${newNames.size}`
-    names.add(newName)
-    newNames.set(name, newName)
-    return [{ kind: 'anchor', start, end, replacement: newName }]
+function findControlsAndDirectives(text: string): readonly Obstacle[] {
+  return Array.from(text.matchAll(controlOrDirectivePattern), (match): Obstacle => {
+    const [matchedText] = match
+    const kind = matchedText.startsWith('%') ? 'directive' : 'control'
+    return { kind, start: match.index, end: match.index + matchedText.length, replacement: '' }
   })
 }
 
-const createTabObstacle = (start: number, replacement: string | null = ' '): Obstacle => ({
-  kind: 'tab',
-  start,
-  end: start + 1,
-  replacement,
-})
+function findTabObstacles(text: string, events: readonly Event[]): readonly Obstacle[] {
+  return findMisplacedTabs(text, events).map(({ offset, canBecomeSpace }) => ({
+    kind: 'tab',
+    start: offset,
+    end: offset + 1,
+    replacement: canBecomeSpace ? ' ' : null,
+  }))
+}
 
-/** Walks from scalar to scalar, and checks each scalar and the gap before it. */
-function findTabsAndEscapes(text: string, events: readonly Event[]): readonly Obstacle[] {
+/** Finds `\/` and escaped surrogates in double-quoted strings. */
+function findInvalidEscapes(text: string, events: readonly Event[]): readonly Obstacle[] {
   const obstacles: Obstacle[] = []
-  /** Columns of the open maps and lists; null for documents and for brackets. */
-  const openColumns: (number | null)[] = []
-  const gap: Gap = { text, offset: 0, depth: 0, isStart: true, indent: null }
   for (const event of events) {
-    // `EVENT_POP` closes a map, list or document.
-    if (event.type === EVENT_POP) openColumns.pop()
-    else if (event.type === EVENT_ALIAS) {
-      obstacles.push(...findTabsInGap(gap, event.anchorStart))
-      Object.assign(gap, { offset: event.anchorEnd, isStart: false, indent: null })
-    } else if (event.type === EVENT_SCALAR) {
-      // An empty value has no place in the text.
-      if (event.valueStart < 0) continue
-      obstacles.push(...findTabsInGap(gap, event.valueStart))
-      const indent = (openColumns.findLast((column) => column !== null) ?? -1) + 1
-      obstacles.push(...findScalarObstacles(text, event))
-      const { style, valueStart, valueEnd } = event
-      const isPlain = style === SCALAR_STYLE.PLAIN && valueEnd > valueStart
-      Object.assign(gap, { offset: valueEnd, isStart: isBlockScalar(event), indent: isPlain ? indent : null })
-    } else {
-      const isBlockStyle =
-        (event.type === EVENT_MAPPING || event.type === EVENT_SEQUENCE) &&
-        event.style === COLLECTION_STYLE.BLOCK
-      openColumns.push(isBlockStyle ? event.start - (text.lastIndexOf('\n', event.start - 1) + 1) : null)
+    if (event.type !== EVENT_SCALAR || event.style !== SCALAR_STYLE.DOUBLE_QUOTED) continue
+    const content = text.slice(event.valueStart, event.valueEnd)
+    for (const match of content.matchAll(escapePattern)) {
+      const obstacle = checkEscape(match, event.valueStart + match.index)
+      if (obstacle) obstacles.push(obstacle)
     }
   }
-  return [...obstacles, ...findTabsInGap(gap, text.length)]
+  return obstacles
 }
 
-const isBlockScalar = ({ style }: ScalarEvent): boolean =>
-  style === SCALAR_STYLE.LITERAL_BLOCK || style === SCALAR_STYLE.FOLDED_BLOCK
-
-function findScalarObstacles(text: string, event: ScalarEvent): readonly Obstacle[] {
-  const { valueStart: start, valueEnd: end, style } = event
-  const content = text.slice(start, end)
-  if (isBlockScalar(event)) return findTabsInBlockScalar(content, start)
-  if (style !== SCALAR_STYLE.DOUBLE_QUOTED) return []
-  return [...content.matchAll(escapePattern)].flatMap(({ index, 0: escape }): readonly Obstacle[] => {
-    const place = { start: start + index, end: start + index + escape.length }
-    // Of the escapes with two characters, only `\/` is rejected.
-    if (escape.length === 2) return escape === '\\/' ? [{ kind: 'escape', ...place, replacement: '/' }] : []
-    const units = escape
-      .split('\\u')
-      .slice(1)
-      .map((digits) => Number.parseInt(digits, 16))
-    return [
-      { kind: 'surrogate', ...place, replacement: units.length === 2 ? String.fromCharCode(...units) : null },
-    ]
-  })
+/** Returns the obstacle for a match of `escapePattern`, or null if Go accepts the escape. */
+function checkEscape(match: RegExpExecArray, start: number): Obstacle | null {
+  const [escape] = match
+  const end = start + escape.length
+  const { high, low, unpaired } = match.groups ?? {}
+  if (high && low) {
+    const character = String.fromCharCode(Number.parseInt(high, 16), Number.parseInt(low, 16))
+    return { kind: 'surrogate', start, end, replacement: character }
+  }
+  if (unpaired) return { kind: 'surrogate', start, end, replacement: null }
+  return escape === '\\/' ? { kind: 'escape', start, end, replacement: '/' } : null
 }
 
-/**
- * Matches a pair of surrogates (as JSON writes an emoji), half of a pair, or the start of any other escape.
- */
-const escapePattern = /\\u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|\\u[dD][89a-fA-F]\w\w|\\[^]/g
-
-/**
- * Finds tabs in the indentation of a block scalar. Its first line with text decides how wide the indentation
- * is.
- */
-function findTabsInBlockScalar(content: string, start: number): readonly Obstacle[] {
+/** Finds anchors and aliases with invalid names, and picks an unused name for each: `&a.b` becomes `&a-b`. */
+function findInvalidAnchors(text: string, events: readonly Event[]): readonly Obstacle[] {
+  const anchors = listAnchorsAndAliases(text, events)
+  const usedNames = new Set(anchors.map(({ name }) => name))
+  const newNamesByOldName = new Map<string, string>()
   const obstacles: Obstacle[] = []
-  let indent = 0
-  for (const { index, 0: line, 1: spaces = '' } of content.matchAll(/^( *).*/gm)) {
-    const isBlank = line.trim() === ''
-    const isInIndentation = indent === 0 || spaces.length < indent
-    if (isInIndentation && line.charAt(spaces.length) === '\t')
-      obstacles.push(createTabObstacle(start + index + spaces.length, isBlank ? ' ' : null))
-    if (indent === 0 && !isBlank) indent = spaces.length
+  for (const { start, end, name } of anchors) {
+    const validName = name.replaceAll(invalidAnchorCharacterPattern, '-')
+    if (validName === name) continue
+    const newName =
+      newNamesByOldName.get(name) ?? appendUntilUnused(validName, `-${newNamesByOldName.size}`, usedNames)
+    usedNames.add(newName)
+    newNamesByOldName.set(name, newName)
+    obstacles.push({ kind: 'anchor', start, end, replacement: newName })
   }
   return obstacles
 }
 
-const findTabsInMargin = (margin: string, start: number, indent: number): readonly Obstacle[] =>
-  [...margin.slice(0, indent).matchAll(/\t/g)].map(({ index }) => createTabObstacle(start + index))
-
-/** The state of the scan through the text between two scalars: white space, comments and punctuation. */
-interface Gap {
-  readonly text: string
-  offset: number
-  /** Number of open brackets, in which tabs are allowed. */
-  depth: number
-  /** Whether a key could begin here, so that a tab would be indentation. */
-  isStart: boolean
-  /** After an unquoted scalar, which might continue, this is the column that its next line must reach. */
-  indent: number | null
+interface AnchorName {
+  readonly name: string
+  readonly start: number
+  readonly end: number
 }
 
-function findTabsInGap(gap: Gap, end: number): readonly Obstacle[] {
-  const obstacles = gap.indent === null ? [] : [...findTabsAfterPlainScalar(gap, gap.indent, end)]
-  for (; gap.offset < end; gap.offset++) {
-    const character = gap.text.charAt(gap.offset)
-    if (character === '\t' && gap.depth === 0 && gap.isStart) obstacles.push(createTabObstacle(gap.offset))
-    if (character === '#') gap.offset = findLineEnd(gap.text, gap.offset) - 1
-    else if (character === '[' || character === '{') gap.depth++
-    else if (character === ']' || character === '}') gap.depth--
-    // A colon at the start of a line belongs to a key with a question mark.
-    if (!/[ \t#]/.test(character))
-      gap.isStart = /[\r\n?-]/.test(character) || (character === ':' && gap.isStart)
+function listAnchorsAndAliases(text: string, events: readonly Event[]): readonly AnchorName[] {
+  const anchors: AnchorName[] = []
+  for (const event of events) {
+    if (!('anchorStart' in event) || event.anchorStart < 0) continue
+    const { anchorStart: start, anchorEnd: end } = event
+    anchors.push({ name: text.slice(start, end), start, end })
   }
-  return obstacles
+  return anchors
 }
 
-function findTabsAfterPlainScalar(gap: Gap, indent: number, end: number): readonly Obstacle[] {
-  const [space = ''] = /^\s*/.exec(gap.text.slice(gap.offset, end)) ?? []
-  const margins = [...space.matchAll(/(?<=[\r\n])[ \t]+/g)]
-  const obstacles = margins.flatMap(({ index, 0: margin }) =>
-    findTabsInMargin(margin, gap.offset + index, indent),
-  )
-  gap.offset += space.length
-  gap.isStart = /[\r\n]/.test(space)
-  return obstacles
-}
-
-function findLineEnd(text: string, offset: number): number {
-  const length = text.slice(offset).search(/[\r\n]/)
-  return length < 0 ? text.length : offset + length
+function appendUntilUnused(name: string, suffix: string, usedNames: ReadonlySet<string>): string {
+  let unusedName = name
+  while (usedNames.has(unusedName)) unusedName += suffix
+  return unusedName
 }

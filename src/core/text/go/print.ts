@@ -1,7 +1,9 @@
-import { type JsonObject, type Json, isObject } from '../json.ts'
+import { type Json, isObject } from '../json.ts'
 import { decodeUtf8, encodeUtf8 } from './encodings.ts'
 import { foldQuotedLines } from './line-breaks.ts'
-import { fromYaml, resolveScalar, parseGoInt } from './read-yaml.ts'
+import { fromYaml } from './read-yaml.ts'
+import { resolveScalar } from './resolve-scalar.ts'
+import { parseGoInt } from './parse-int.ts'
 import { HelmError } from './helm-error.ts'
 
 // Converts values to text exactly as Go templates do, so that our renderer produces the same manifests as
@@ -39,7 +41,7 @@ export function compareUtf8Bytes(a: string, b: string): number {
 const getCodePoint = (character: string): number => character.codePointAt(0) ?? 0
 
 /** Returns the keys of a map in the order in which Go visits and prints them. */
-export const sortGoKeys = (map: JsonObject): string[] => Object.keys(map).toSorted(compareUtf8Bytes)
+export const sortGoKeys = (map: object): string[] => Object.keys(map).toSorted(compareUtf8Bytes)
 
 /**
  * Returns the output of `{{ value }}`. A missing value prints nothing, because Helm removes Go's

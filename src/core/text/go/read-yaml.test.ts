@@ -1,7 +1,8 @@
 import { type ScalarEvent, YAMLException, getScalarValue } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../json.ts'
-import { fromYaml, readYamlEvents } from './read-yaml.ts'
+import { fromYaml } from './read-yaml.ts'
+import { readYamlEvents } from './yaml-events.ts'
 
 describe('fromYaml', () => {
   test.each<[string, Json]>([

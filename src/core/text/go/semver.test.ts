@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseVersion, satisfiesVersionRange } from './semver.ts'
+import { parseVersion } from './semver.ts'
+import { satisfiesVersionRange } from './semver-range.ts'
 
 test.each([
   ['^1.2.3', ['1.2.3', '1.9.0'], ['1.2.2', '2.0.0']],

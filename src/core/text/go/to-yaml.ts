@@ -1,119 +1,38 @@
-import type { Json } from '../json.ts'
+import { isObject, type Json, type JsonObject } from '../json.ts'
 import { formatGoFloat, toGoJsonString } from './print.ts'
 import { HelmError } from './helm-error.ts'
+import { compareGoYamlKeys } from './key-order.ts'
 import { isPlainWord, writeScalar } from './write-scalar.ts'
 import { encodeUtf8 } from './encodings.ts'
 
-// Ports Helm's template function `toYaml` with identical output, including Go's order of keys and its line
-// width.
+// Ports Helm's template function `toYaml` with identical output, including Go's order of keys and its line width. Helm uses sigs.k8s.io/yaml, which first writes a value as JSON, reads that as YAML, and then writes the result. That round trip changes some strings and numbers, so it is imitated here.
 
-/**
- * Go's order of map keys: at the first difference, punctuation before digits before letters; runs of digits
- * by value, and of equal values the shorter first; otherwise by code point.
- */
-export function compareGoYamlKeys(a: string, b: string): number {
-  const length = Math.min(a.length, b.length)
-  for (let i = 0; i < length; i++) {
-    const left = a.charCodeAt(i)
-    const right = b.charCodeAt(i)
-    if (left !== right) return compareFirstDifference(a, b, i, left, right)
-  }
-  return a.length - b.length
-}
+/** Each level is indented by this much, which is also the width of `- `, `? ` and `: `. */
+const indentStep = 2
 
-function compareFirstDifference(a: string, b: string, i: number, left: number, right: number): number {
-  const isLeftLetter = isLetter(a, i, left)
-  const isRightLetter = isLetter(b, i, right)
-  if (isLeftLetter && isRightLetter) return compareCodes(a, b, i)
-  if (isLeftLetter || isRightLetter) return isRightLetter ? -1 : 1
-  // If a zero continues a number, Go starts both values at 1, so that the zero counts.
-  const seed = (left === zeroCode || right === zeroCode) && continuesNumber(a, i) ? 1n : 0n
-  const leftRun = readDigitRun(a, i, seed)
-  const rightRun = readDigitRun(b, i, seed)
-  if (leftRun.value !== rightRun.value) return leftRun.value < rightRun.value ? -1 : 1
-  return leftRun.length - rightRun.length || compareCodes(a, b, i)
-}
+/** A longer key is written on a line of its own, as `? key`. */
+const maxInlineKeyBytes = 128
+const maxBytesPerUtf16Unit = 3
+/** go-yaml cannot read a longer key from JSON. The length includes quotes and escapes. */
+const maxJsonKeyLength = 1024
+const unreadableKeyMessage = "yaml: did not find expected ',' or '}'"
 
-const zeroCode = 0x30
-const letterPattern = /^\p{L}/u
-const digitPattern = /^\p{Nd}/u
+/** From this size on, JavaScript writes a number with an exponent, which `BigInt` cannot parse. */
+const minNumberWithExponent = 1e21
 
-function isLetter(text: string, index: number, code: number): boolean {
-  // ASCII letters: `| 0x20` converts to lowercase, and 0x61 to 0x7a are `a` to `z`.
-  if (code < 0x80) return (code | 0x20) >= 0x61 && (code | 0x20) <= 0x7a
-  return letterPattern.test(String.fromCodePoint(text.codePointAt(index) ?? code))
-}
+/** U+0085 is a line break for Go's YAML parser, but JSON does not escape it. */
+const nextLineCharacter = '\u0085'
+/** Matches one or more U+0085 with the spaces around them. The lookbehind keeps the search linear. */
+const nextLineRunPattern = /(?<! ) *\u0085(?: *\u0085)* */g
+const rejectedCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/
+const unpairedSurrogatePattern = /\p{Surrogate}/gu
+/** Matches whatever the three patterns above are about, in one quick test. */
+const changedByRoundTripPattern = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
 
-const isDigit = (code: number): boolean =>
-  code < 0x80 ? code >= zeroCode && code <= 0x39 : digitPattern.test(String.fromCodePoint(code))
-
-/** By code points instead of code units: those above U+FFFF come last. */
-const compareCodes = (a: string, b: string, i: number): number =>
-  (a.codePointAt(i) ?? 0) - (b.codePointAt(i) ?? 0)
-
-/** Checks whether the digits before an index include a non-zero one, so that a zero there is significant. */
-function continuesNumber(text: string, index: number): boolean {
-  for (let i = index - 1; i >= 0 && isDigit(text.charCodeAt(i)); i--)
-    if (text.charCodeAt(i) !== zeroCode) return true
-  return false
-}
-
-/**
- * Reads the number that starts at an index. Go computes it in 64 bits and reads non-ASCII digits as huge
- * numbers.
- */
-function readDigitRun(
-  text: string,
-  start: number,
-  seed: bigint,
-): { readonly value: bigint; readonly length: number } {
-  let value = seed
-  let length = 0
-  for (let i = start; i < text.length; length++) {
-    const code = text.codePointAt(i) ?? 0
-    if (!isDigit(code)) break
-    value = BigInt.asIntN(64, value * 10n + BigInt(code - zeroCode))
-    i += code > 0xffff ? 2 : 1
-  }
-  return { value, length }
-}
-
-// oxlint-disable-next-line no-control-regex -- the characters that YAML rejects or that JSON in YAML changes
-const changedByRoundTrip = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
-
-/**
- * Returns the string after Go writes it as JSON and reads that as YAML: U+0085 counts as a line break there
- * and is folded.
- * @throws TemplateError for characters that YAML rejects, and for such line breaks in a key
- */
-function simulateJsonRoundTrip(text: string, isKey: boolean): string {
-  if (!changedByRoundTrip.test(text)) return text
-  // oxlint-disable-next-line no-control-regex
-  if (/[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/.test(text))
-    throw new HelmError('render', 'yaml: control characters are not allowed')
-  if (isKey && text.includes('\u0085'))
-    throw new HelmError('render', "yaml: did not find expected ',' or '}'")
-  return (
-    text
-      .replace(/\p{Surrogate}/gu, '\ufffd')
-      // A single U+0085 becomes a space, and several become one newline less.
-      .replace(
-        /(?<! ) *\u0085(?: *\u0085)* */g,
-        (run) => '\n'.repeat(run.replaceAll(' ', '').length - 1) || ' ',
-      )
-  )
-}
-
-/** Each level is indented by 2, so the children of the root start at column 0. */
-const rootIndent = -2
-
-/**
- * Helm's `toYaml`: identical to the output of sigs.k8s.io/yaml, without the final newline. Empty if Go cannot
- * write the value (control characters).
- */
+/** Returns the YAML of a value without the final newline. The result is empty if Go cannot write the value, for example because of control characters. */
 export function toYaml(value: Json | undefined): string {
   try {
-    const text = writeNode(value ?? null, rootIndent, 'root')
+    const text = writeValue(value ?? null, 0, indentStep)
     return text.endsWith('\n') ? text.slice(0, -1) : text
   } catch (error) {
     if (error instanceof HelmError) return ''
@@ -122,92 +41,127 @@ export function toYaml(value: Json | undefined): string {
 }
 
 /**
- * What precedes a node on its line: nothing, `key:`, or one of `-`, `?` and `:`, directly after which a
- * collection can start.
+ * Writes a value with its final line break. The caller has already written the line up to `startColumn`.
+ * @param stringIndent the indentation of the further lines of a string
  */
-type LinePrefix = 'root' | 'key' | 'mark'
-
-/**
- * Writes a node with its newline. `indent`: indentation of its parent; for the root, such that its children
- * start at 0.
- */
-function writeNode(value: Json, indent: number, prefix: LinePrefix, column = indent + 1): string {
-  if (typeof value === 'object' && value !== null) return writeCollection(value, indent, prefix)
-  const separator = prefix === 'root' ? '' : ' '
-  if (typeof value === 'number') return `${separator}${writeNumber(value)}\n`
-  if (typeof value !== 'string') return `${separator}${value}\n`
-  if (isPlainWord(value)) return `${separator}${value}\n`
-  const text = simulateJsonRoundTrip(value, false)
-  const place = {
-    column: prefix === 'root' ? 0 : column + 1,
-    indent: Math.max(indent, 0) + 2,
-    simpleKey: false,
-  }
-  return `${separator}${ensureFinalBreak(writeScalar(text, place))}`
+function writeValue(value: Json, startColumn: number, stringIndent: number): string {
+  if (typeof value === 'string') return writeString(value, startColumn, stringIndent)
+  if (typeof value === 'number') return `${writeNumber(value)}\n`
+  if (isObject(value)) return writeMap(value, startColumn)
+  if (typeof value === 'object' && value !== null) return writeList(value, startColumn)
+  return `${value}\n`
 }
 
-const ensureFinalBreak = (text: string): string => (/[\n\u2028\u2029]$/.test(text) ? text : `${text}\n`)
-
-function writeCollection(value: object, indent: number, prefix: LinePrefix): string {
-  const separator = prefix === 'root' ? '' : ' '
-  if (Array.isArray(value)) {
-    if (value.length === 0) return `${separator}[]\n`
-    if (prefix === 'key') return `\n${' '.repeat(indent)}${writeList(value, indent)}`
-    return separator + writeList(value, indent + 2)
-  }
-  const map = value as { readonly [key: string]: Json }
-  const keys = Object.keys(map)
-  if (keys.length === 0) return `${separator}{}\n`
-  const entries = writeMap(map, keys.toSorted(compareGoYamlKeys), indent + 2)
-  return prefix === 'key' ? `\n${' '.repeat(indent + 2)}${entries}` : separator + entries
-}
-
-/** Writes the items of a list. The first is not indented, because it continues the current line. */
+/** The first item is not indented, because it continues the current line. */
 function writeList(items: readonly Json[], indent: number): string {
-  const pad = ' '.repeat(indent)
+  if (items.length === 0) return '[]\n'
+  const indentation = ' '.repeat(indent)
+  const itemIndent = indent + indentStep
   let output = ''
-  for (const item of items) output += `${output === '' ? '' : pad}-${writeNode(item, indent, 'mark')}`
+  for (const item of items) {
+    if (output !== '') output += indentation
+    output += `- ${writeValue(item, itemIndent, itemIndent)}`
+  }
   return output
 }
 
-/** Writes the entries of a map. The first is not indented, because it continues the current line. */
-function writeMap(map: { readonly [key: string]: Json }, keys: readonly string[], indent: number): string {
-  const pad = ' '.repeat(indent)
+/** The first entry is not indented, because it continues the current line. */
+function writeMap(map: JsonObject, indent: number): string {
+  const keys = Object.keys(map).toSorted(compareGoYamlKeys)
+  if (keys.length === 0) return '{}\n'
+  const indentation = ' '.repeat(indent)
   let output = ''
-  for (const key of keys) output += (output === '' ? '' : pad) + writeEntry(key, map[key] ?? null, indent)
+  for (const key of keys) {
+    if (output !== '') output += indentation
+    output += writeEntry(key, map[key] ?? null, indent)
+  }
   return output
 }
 
 function writeEntry(rawKey: string, value: Json, indent: number): string {
-  if (isPlainWord(rawKey)) return `${rawKey}:${writeNode(value, indent, 'key', indent + rawKey.length + 1)}`
-  const key = simulateJsonRoundTrip(rawKey, true)
-  if (isSimpleKey(key)) {
-    const text = writeScalar(key, { column: indent, indent: indent + 2, simpleKey: true })
-    return `${text}:${writeNode(value, indent, 'key', indent + text.length + 1)}`
-  }
-  if (toGoJsonString(key).length > maxJsonKeyLength)
-    throw new HelmError('render', "yaml: did not find expected ',' or '}'")
-  const text = writeScalar(key, { column: indent + 2, indent: indent + 2, simpleKey: false })
-  return `? ${ensureFinalBreak(text)}${' '.repeat(indent)}:${writeNode(value, indent, 'mark')}`
+  if (isPlainWord(rawKey)) return writeInlineEntry(rawKey, value, indent)
+  const key = passKeyThroughJson(rawKey)
+  if (!canBeInlineKey(key)) return writeExplicitEntry(key, value, indent)
+  const keyText = writeScalar(key, { column: indent, indent: indent + indentStep, simpleKey: true })
+  return writeInlineEntry(keyText, value, indent)
 }
 
-/** Maximum length of a JSON map key in go-yaml, including quotes and escapes. */
-const maxJsonKeyLength = 1024
+function canBeInlineKey(key: string): boolean {
+  const hasLineBreak = /[\n\r\u2028\u2029]/.test(key)
+  if (hasLineBreak) return false
+  const isCertainlyShort = key.length * maxBytesPerUtf16Unit <= maxInlineKeyBytes
+  return isCertainlyShort || encodeUtf8(key).length <= maxInlineKeyBytes
+}
+
+/** Writes `key: value`. A list or map with content starts on the next line, and a list is not indented there. */
+function writeInlineEntry(keyText: string, value: Json, indent: number): string {
+  const childIndent = indent + indentStep
+  if (Array.isArray(value) && value.length > 0) {
+    return `${keyText}:\n${' '.repeat(indent)}${writeList(value, indent)}`
+  }
+  if (isObject(value) && Object.keys(value).length > 0) {
+    return `${keyText}:\n${' '.repeat(childIndent)}${writeMap(value, childIndent)}`
+  }
+  const valueColumn = indent + keyText.length + ': '.length
+  return `${keyText}: ${writeValue(value, valueColumn, childIndent)}`
+}
+
+/** Writes `? key` and, on the next line, `: value`. */
+function writeExplicitEntry(key: string, value: Json, indent: number): string {
+  if (toGoJsonString(key).length > maxJsonKeyLength) throw new HelmError('render', unreadableKeyMessage)
+  const childIndent = indent + indentStep
+  const keyText = writeScalar(key, { column: childIndent, indent: childIndent, simpleKey: false })
+  const valueText = writeValue(value, childIndent, childIndent)
+  return `? ${ensureFinalBreak(keyText)}${' '.repeat(indent)}: ${valueText}`
+}
+
+function writeString(text: string, startColumn: number, continuationIndent: number): string {
+  if (isPlainWord(text)) return `${text}\n`
+  const scalarText = writeScalar(passThroughJson(text), {
+    column: startColumn,
+    indent: continuationIndent,
+    simpleKey: false,
+  })
+  return ensureFinalBreak(scalarText)
+}
+
+function ensureFinalBreak(text: string): string {
+  return /[\n\u2028\u2029]$/.test(text) ? text : `${text}\n`
+}
+
+/** In the round trip, whole numbers of up to 64 bits become integers, and all others floats. */
+function writeNumber(value: number): string {
+  if (Number.isSafeInteger(value)) return String(value)
+  const isWrittenAsInteger = Number.isInteger(value) && Math.abs(value) < minNumberWithExponent
+  if (!isWrittenAsInteger) return formatGoFloat(value)
+  const digits = String(value)
+  return fitsIn64Bits(BigInt(digits)) ? digits : formatGoFloat(value)
+}
+
+function fitsIn64Bits(value: bigint): boolean {
+  return value >= -(2n ** 63n) && value < 2n ** 64n
+}
 
 /**
- * Keys with several lines or more than 128 bytes are written as `? key`. A character has at most 3 bytes, so
- * keys of up to 42 need no encoding.
+ * Returns a string as it is after Go has written it as JSON and read that as YAML.
+ * @throws HelmError for characters that YAML rejects
  */
-const isSimpleKey = (key: string): boolean =>
-  !/[\n\r\u2028\u2029]/.test(key) && (key.length <= 42 || encodeUtf8(key).length <= 128)
-
-/** Numbers are converted to JSON, from which whole numbers up to 64 bits are read as integers. */
-function writeNumber(value: number): string {
-  if (!Number.isInteger(value)) return formatGoFloat(value)
-  if (Number.isSafeInteger(value)) return String(value)
-  const text = String(value)
-  // From 1e21, JavaScript writes an exponent, which `BigInt` cannot parse.
-  return value < 1e21 && value > -1e21 && fitsIn64Bits(BigInt(text)) ? text : formatGoFloat(value)
+function passThroughJson(text: string): string {
+  if (!changedByRoundTripPattern.test(text)) return text
+  if (rejectedCharacterPattern.test(text))
+    throw new HelmError('render', 'yaml: control characters are not allowed')
+  return text.replace(unpairedSurrogatePattern, '\ufffd').replace(nextLineRunPattern, foldNextLineRun)
 }
 
-const fitsIn64Bits = (value: bigint): boolean => value >= -(2n ** 63n) && value < 2n ** 64n
+/** A key must also stay on one line in the JSON. */
+function passKeyThroughJson(rawKey: string): string {
+  const key = passThroughJson(rawKey)
+  if (rawKey.includes(nextLineCharacter)) throw new HelmError('render', unreadableKeyMessage)
+  return key
+}
+
+/** YAML folds line breaks within quotes: one becomes a space, two become one newline, three become two, and so on. */
+function foldNextLineRun(run: string): string {
+  const breakCount = run.replaceAll(' ', '').length
+  return breakCount === 1 ? ' ' : '\n'.repeat(breakCount - 1)
+}

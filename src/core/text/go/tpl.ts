@@ -25,42 +25,35 @@ export interface TplContext {
    * name.
    */
   includeTemplate?(name: string): string | undefined
-  /**
-   * Receives values changed by the template, for example with `set`, so that templates that run later see
-   * them.
-   */
+  /** Is called before rendering, with the copy of the values that the template gets. The template may change that copy, for example with `set`. A caller that keeps it lets later templates see the changes. */
   replaceValues?(values: JsonObject): void
 }
 
-/**
- * Limits the steps, the characters of the whole output, and those of one string. Values files are small;
- * whole charts have higher limits.
- */
+/** Values files are small, so these limits are lower than those for whole charts. */
 const limits = { steps: 1_000_000, outputCharacters: 1024 ** 2, stringCharacters: 1024 ** 2 }
 
 /**
- * Helm's `tpl`: renders a string from the values as a template. Most strings have no action, and need no
- * interpreter.
- * @throws TemplateError if Helm would fail, or if the template uses an unsupported feature, which the message
- *   names
+ * Helm's `tpl`: renders a string from the values as a template.
+ * @throws HelmError if Helm would fail, or if the template uses an unsupported feature, which the message names
  */
 export function tpl(text: string, context: TplContext): string {
+  // Most strings have no action, and need no interpreter. Helm removes `<no value>` even from those.
   if (!text.includes('{{')) return removeNoValueMarkers(text)
   const values = deepCopyGoValue(context.values) as GoMap
   context.replaceValues?.(values as JsonObject)
-  const dot = buildRootValue(values, context)
-  const includeNamed = (name: string, data: GoValue): string => {
+  const dot = buildDot(values, context)
+  // The text of the chart's named templates is not available here. Only their output for `include "name" $` is.
+  const includeChartTemplate = (name: string, data: GoValue): string => {
     const output = data === dot ? context.includeTemplate?.(name) : undefined
-    // The chart may have this template, but its text is not available here.
     if (output === undefined) throw createUnsupportedError(`include of "${name}"`)
     return output
   }
-  // The map of named templates is empty, because `includeNamed` supplies their output.
-  return TemplateRun.start(new Map(), new WorkBudget(limits), { named: includeNamed }).renderString(text, dot)
+  const run = TemplateRun.startWithoutTemplates(new WorkBudget(limits), { named: includeChartTemplate })
+  return run.renderString(text, dot)
 }
 
-/** Helm's built-in objects as the template's dot. */
-function buildRootValue(values: GoMap, { release, chart, kubeVersion }: TplContext): GoMap {
+/** Builds the map of Helm's built-in objects. */
+function buildDot(values: GoMap, { release, chart, kubeVersion }: TplContext): GoMap {
   const { name, version } = chart
   return {
     Values: values,
@@ -73,16 +66,16 @@ function buildRootValue(values: GoMap, { release, chart, kubeVersion }: TplConte
   }
 }
 
-/**
- * Creates one of Helm's objects of which we know only some fields. Printing it or reading another field
- * throws an error.
- */
-function createPartialObject(type: string, fields: GoMap): GoObject {
+/** Creates one of Helm's objects of which we know only some fields. Printing it or reading another field throws an error, which is better than wrong output. */
+function createPartialObject(objectName: string, knownFields: GoMap): GoObject {
+  // A template reads `.Name` from an object's methods if it can, and from its `data` otherwise. So the known fields become methods, and any access to `data` throws.
   const methods = Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [name, defineGoFunction([], () => value)]),
+    Object.entries(knownFields).map(([name, value]) => [name, defineGoFunction([], () => value)]),
   )
-  const reject = (): never => {
-    throw createUnsupportedError(`use of ${type} beyond ${Object.keys(fields).join(', ') || 'its name'}`)
+  const rejectUnknownUse = (): never => {
+    const supportedUses = Object.keys(knownFields).join(', ') || 'its name'
+    throw createUnsupportedError(`use of ${objectName} beyond ${supportedUses}`)
   }
-  return Object.defineProperty(new GoObject({ type, data: null, methods }), 'data', { get: reject })
+  const partialObject = new GoObject({ type: objectName, data: null, methods })
+  return Object.defineProperty(partialObject, 'data', { get: rejectUnknownUse })
 }

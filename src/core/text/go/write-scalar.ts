@@ -1,221 +1,192 @@
-import { isReservedWord, resolveScalar } from './read-yaml.ts'
+import { isReservedWord, resolveScalar } from './resolve-scalar.ts'
 
-// Writes a string as a YAML scalar exactly as Go's library go-yaml does: with the same style (plain, quoted
-// or block), escapes and line breaks.
+// Writes a string as a YAML scalar exactly as Go's library go-yaml does: with the same style (plain, quoted or block), escapes and line breaks.
 
-type ScalarStyle = 'plain' | 'single' | 'double' | 'literal'
-
-const plainWordPattern = /^[A-Za-z_/][A-Za-z0-9_./-]*$/
-
-/** Checks whether a string certainly needs no quotes and no line breaks. */
-export const isPlainWord = (text: string): boolean =>
-  text.length <= 40 && plainWordPattern.test(text) && !isReservedWord(text)
-
-/**
- * Returns how go-yaml writes a string. Keys on one line (`simpleKey`) cannot be block scalars and are quoted
- * if they contain line breaks.
- */
-function chooseStyle(text: string, simpleKey: boolean): ScalarStyle {
-  const allowed = analyseString(text)
-  if (text.includes('\n')) return simpleKey || !allowed.block ? 'double' : 'literal'
-  if (resolveScalar(text).type !== 'text' || sexagesimal.test(text)) return 'double'
-  if (allowed.breaks && simpleKey) return 'double'
-  if (allowed.plain) return 'plain'
-  return allowed.single ? 'single' : 'double'
-}
-
-/** YAML 1.1 base 60 numbers, which are read as strings but written with quotes. */
-const sexagesimal = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/
-
-interface AllowedStyles {
-  /** Which styles can represent the string. */
-  plain: boolean
-  single: boolean
-  block: boolean
-  /** Whether the string contains line breaks. */
-  breaks: boolean
-}
-
-const spaceCode = 0x20
-const singleQuoteCode = 0x27
-const doubleQuoteCode = 0x22
-const backslashCode = 0x5c
-/** Checks for LF, CR and the three line breaks of Unicode. */
-const isBreak = (code: number): boolean =>
-  code === 0x0a || code === 0x0d || code === 0x85 || code === 0x2028 || code === 0x2029
-const isBlank = (code: number): boolean => code === spaceCode || code === 0x09
-/** The characters that go-yaml writes without an escape. */
-const isPrintable = (code: number): boolean =>
-  code === 0x0a ||
-  (code >= 0x20 && code <= 0x7e) ||
-  (code >= 0xa0 && code < 0xd800) ||
-  (code >= 0xe000 && code <= 0xfffd && code !== 0xfeff)
-
-function analyseString(text: string): AllowedStyles {
-  const allowed: AllowedStyles = {
-    plain: !/^(?:---|\.\.\.)/.test(text),
-    single: true,
-    block: true,
-    breaks: false,
-  }
-  let previousCode = 0
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i)
-    const isAfterBlank = i === 0 || isBlank(previousCode) || isBreak(previousCode) || previousCode === 0
-    if (!isPrintable(code)) allowed.plain = allowed.single = allowed.block = false
-    else if (isBreak(code)) {
-      allowed.breaks = true
-      if (previousCode === spaceCode) allowed.plain = allowed.single = allowed.block = false
-    } else if (code === spaceCode && i > 0 && isBreak(previousCode)) allowed.plain = allowed.single = false
-    else if (isIndicator(text, i, code, isAfterBlank)) allowed.plain = false
-    previousCode = code
-  }
-  const first = text.charCodeAt(0)
-  if (allowed.breaks || first === spaceCode || previousCode === spaceCode) allowed.plain = false
-  if (previousCode === spaceCode) allowed.block = false
-  return allowed
-}
-
-const leadingIndicators = new Set(Array.from('#,[]{}&*!|>\'"%@`', (character) => character.charCodeAt(0)))
-
-/** Checks whether a character would be read as YAML syntax in an unquoted string. */
-function isIndicator(text: string, i: number, code: number, isAfterBlank: boolean): boolean {
-  const isBeforeBlank = i + 1 >= text.length || isBlank(text.charCodeAt(i + 1))
-  if (i === 0 && leadingIndicators.has(code)) return true
-  if (code === 0x3a /* : */) return isBeforeBlank
-  if (code === 0x23 /* # */) return isAfterBlank
-  const isQuestionMarkOrDash = code === 0x3f || code === 0x2d
-  return i === 0 && isQuestionMarkOrDash && isBeforeBlank
-}
-
-/** Lines break at the first single space after this column. */
-const maxColumn = 80
+type ScalarStyle = 'plain' | 'singleQuoted' | 'doubleQuoted' | 'literalBlock'
 
 /** The position of a string in the output. */
 interface OutputPosition {
-  /** Start column of the string. */
   readonly column: number
-  /** Indentation of the following lines. */
+  /** The indentation of the lines after the first. */
   readonly indent: number
-  /** A key on one line, which is never folded. */
+  /** Whether the string is the key in `key: value`, and so must not be wrapped or be a block. */
   readonly simpleKey: boolean
 }
 
-/** Writes a string like go-yaml, without a newline after it (except for block scalars that end with one). */
+/** A long line is wrapped at the first single space after this column. */
+const maxColumn = 80
+
+/** Matches words such as `nginx`, `app.kubernetes.io/name` and `/data`. */
+const wordPattern = /^[A-Za-z_/][A-Za-z0-9_./-]*$/
+/** Longer words skip the shortcut of `isShortUnquotedWord`. This also keeps them below the limit for a key in `key: value`. */
+const maxShortWordLength = 40
+
+/** Matches YAML 1.1 base 60 numbers such as `1:30`, which are read as strings but written with quotes. */
+const base60NumberPattern = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/
+
+// These three are only used on printable text, which has no other line breaks.
+const lineBreakPattern = /[\n\u2028\u2029]/
+const spaceBeforeBreakPattern = / [\n\u2028\u2029]/
+const spaceAfterBreakPattern = /[\n\u2028\u2029] /
+
+/** Matches a start that YAML reads as syntax: a document marker, a special character, or `?` or `-` on its own. */
+const syntaxAtStartPattern = /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?-](?: |$))/
+/** Matches a colon that would end a key, or a `#` that would start a comment. */
+const keyEndOrCommentPattern = /:(?: |$)| #/
+const lineContentPattern = /[^\n\r\u0085\u2028\u2029]+/g
+
+const maxSingleUnitCodePoint = 0xffff
+
+const escapesByCharacter = new Map([
+  ['\0', '\\0'],
+  ['\u0007', '\\a'],
+  ['\b', '\\b'],
+  ['\t', '\\t'],
+  ['\n', '\\n'],
+  ['\v', '\\v'],
+  ['\f', '\\f'],
+  ['\r', '\\r'],
+  ['\u001b', '\\e'],
+  ['"', '\\"'],
+  ['\\', '\\\\'],
+  ['\u0085', '\\N'],
+  ['\u2028', '\\L'],
+  ['\u2029', '\\P'],
+])
+
+/** Writes a string like go-yaml, without a newline after it (except for blocks that end with one). */
 export function writeScalar(text: string, position: OutputPosition): string {
-  const style = chooseStyle(text, position.simpleKey)
-  if (style === 'literal') return writeLiteralBlock(text, position.indent)
-  if (style === 'double') return writeDoubleQuoted(text, position)
-  if (style === 'plain' && (position.simpleKey || position.column + text.length <= maxColumn)) return text
-  return writeFolded(text, style, position)
+  const style = chooseStyle(text, position)
+  if (style === 'literalBlock') return writeLiteralBlock(text, position.indent)
+  if (style === 'doubleQuoted') return writeDoubleQuoted(text, position)
+  if (style === 'singleQuoted') return writeSingleQuoted(text, position)
+  const staysOnOneLine = position.simpleKey || position.column + text.length <= maxColumn
+  return staysOnOneLine ? text : wrapLines(text, position.column, position)
 }
 
-/** Writes a plain or single-quoted string. Line breaks are preserved, and the following line is indented. */
-function writeFolded(text: string, style: ScalarStyle, position: OutputPosition): string {
-  const isQuoted = style === 'single'
-  const pad = ' '.repeat(position.indent)
-  let output = isQuoted ? "'" : ''
-  let column = position.column + output.length
-  let previousCode = 0
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i)
-    if (
-      code === spaceCode &&
-      column > maxColumn &&
-      !position.simpleKey &&
-      mayFold(text, i, previousCode, isQuoted)
-    ) {
-      output += `\n${pad}`
-      column = position.indent
-    } else if (isBreak(code)) {
-      output += text.charAt(i)
-      column = 0
-    } else {
-      if (isBreak(previousCode)) {
-        output += pad
-        column = position.indent
-      }
-      const isDoubled = code === singleQuoteCode && isQuoted
-      output += isDoubled ? "''" : text.charAt(i)
-      column += isDoubled ? 2 : 1
-    }
-    previousCode = code
+/** Checks quickly whether a string is certainly written as it is. Callers use it to skip `writeGoYamlString`. */
+export function isPlainWord(text: string): boolean {
+  return text.length <= maxShortWordLength && wordPattern.test(text) && !isReservedWord(text)
+}
+
+/** Double quotes can represent any string, so they are the last resort. */
+function chooseStyle(text: string, position: OutputPosition): ScalarStyle {
+  if (hasUnprintableCharacter(text) || spaceBeforeBreakPattern.test(text)) return 'doubleQuoted'
+  if (text.includes('\n')) return position.simpleKey || text.endsWith(' ') ? 'doubleQuoted' : 'literalBlock'
+  const looksLikeOtherType = resolveScalar(text).type !== 'text' || base60NumberPattern.test(text)
+  if (looksLikeOtherType) return 'doubleQuoted'
+  if (lineBreakPattern.test(text)) {
+    return position.simpleKey || spaceAfterBreakPattern.test(text) ? 'doubleQuoted' : 'singleQuoted'
   }
-  return isQuoted ? `${output}'` : output
+  const hasOuterSpace = text.startsWith(' ') || text.endsWith(' ')
+  const looksLikeSyntax = syntaxAtStartPattern.test(text) || keyEndOrCommentPattern.test(text)
+  return hasOuterSpace || looksLikeSyntax ? 'singleQuoted' : 'plain'
 }
 
-/** A line can only be folded at a single space, and not next to the quotes. */
-const mayFold = (text: string, i: number, previousCode: number, isQuoted: boolean): boolean =>
-  previousCode !== spaceCode &&
-  text.charCodeAt(i + 1) !== spaceCode &&
-  (!isQuoted || (i > 0 && i < text.length - 1))
+function hasUnprintableCharacter(text: string): boolean {
+  for (let index = 0; index < text.length; index++) {
+    if (!isPrintable(text.charCodeAt(index))) return true
+  }
+  return false
+}
+
+/** For go-yaml, the newline is printable, but tabs, other control characters, the byte order mark and everything above U+FFFF are not. */
+function isPrintable(code: number): boolean {
+  const isAscii = code === 0x0a || (code >= 0x20 && code <= 0x7e)
+  const isBelowSurrogates = code >= 0xa0 && code < 0xd800
+  const isAboveSurrogates = code >= 0xe000 && code <= 0xfffd && code !== 0xfeff
+  return isAscii || isBelowSurrogates || isAboveSurrogates
+}
+
+/** Checks for the line breaks that are printable. */
+function isLineBreak(character: string): boolean {
+  return character === '\n' || character === '\u2028' || character === '\u2029'
+}
+
+function writeSingleQuoted(text: string, position: OutputPosition): string {
+  const content = text.replaceAll("'", "''")
+  const columnAfterQuote = position.column + 1
+  return `'${wrapLines(content, columnAfterQuote, position)}'`
+}
+
+/** Wraps the content of a plain or single-quoted scalar. Its own line breaks are preserved, and the line after them is indented. */
+function wrapLines(content: string, firstColumn: number, position: OutputPosition): string {
+  const indentation = ' '.repeat(position.indent)
+  let output = ''
+  let column = firstColumn
+  for (let index = 0; index < content.length; index++) {
+    const character = content.charAt(index)
+    const shouldWrap = column > maxColumn && !position.simpleKey && isSingleInnerSpace(content, index)
+    if (shouldWrap) {
+      output += `\n${indentation}`
+      column = position.indent
+    } else if (isLineBreak(character)) {
+      output += character
+      column = 0
+    } else if (isLineBreak(content.charAt(index - 1))) {
+      output += indentation + character
+      column = position.indent + 1
+    } else {
+      output += character
+      column++
+    }
+  }
+  return output
+}
 
 function writeDoubleQuoted(text: string, position: OutputPosition): string {
   let output = '"'
-  let column = position.column + 1
-  let previousCode = 0
-  for (let i = 0; i < text.length; i++) {
-    const code = text.codePointAt(i) ?? 0
-    // Such a code point takes two places in the string.
-    if (code > 0xffff) i++
-    const isInside = i > 0 && i < text.length - 1
-    const isFirstSpace = code === spaceCode && previousCode !== spaceCode
-    if (isFirstSpace && column > maxColumn && isInside && !position.simpleKey) {
-      output += `\n${' '.repeat(position.indent)}`
-      column = position.indent
-      // A second space would be read as indentation, so it is escaped.
-      if (text.charCodeAt(i + 1) === spaceCode) {
-        output += '\\'
-        column++
-      }
+  let column = position.column + output.length
+  let index = 0
+  for (const character of text) {
+    const shouldWrap = column > maxColumn && !position.simpleKey && startsInnerSpaces(text, index)
+    if (shouldWrap) {
+      // A second space would be read as indentation, so a backslash escapes it.
+      const escapeOfNextSpace = text.charAt(index + 1) === ' ' ? '\\' : ''
+      output += `\n${' '.repeat(position.indent)}${escapeOfNextSpace}`
+      column = position.indent + escapeOfNextSpace.length
     } else {
-      const encoded = needsEscape(code) ? escapeCode(code) : String.fromCharCode(code)
-      output += encoded
-      column += encoded.length
+      const escapedCharacter = escapeIfNeeded(character)
+      output += escapedCharacter
+      column += escapedCharacter.length
     }
-    previousCode = code
+    index += character.length
   }
   return `${output}"`
 }
 
-const needsEscape = (code: number): boolean =>
-  !isPrintable(code) || isBreak(code) || code === doubleQuoteCode || code === backslashCode
+/** Checks for a space that does not follow another one, and is neither the first nor the last character. */
+function startsInnerSpaces(text: string, index: number): boolean {
+  const isInner = index > 0 && index < text.length - 1
+  return isInner && text.charAt(index) === ' ' && text.charAt(index - 1) !== ' '
+}
 
-const namedEscapes = new Map([
-  [0, '\\0'],
-  [7, '\\a'],
-  [8, '\\b'],
-  [9, '\\t'],
-  [10, '\\n'],
-  [11, '\\v'],
-  [12, '\\f'],
-  [13, '\\r'],
-  [0x1b, '\\e'],
-  [0x22, '\\"'],
-  [0x5c, '\\\\'],
-  [0x85, '\\N'],
-  [0xa0, '\\_'],
-  [0x2028, '\\L'],
-  [0x2029, '\\P'],
-])
+function isSingleInnerSpace(text: string, index: number): boolean {
+  return startsInnerSpaces(text, index) && text.charAt(index + 1) !== ' '
+}
 
-function escapeCode(code: number): string {
-  const hex = code.toString(16).toUpperCase()
-  if (code > 0xffff) return `\\U${hex.padStart(8, '0')}`
-  return namedEscapes.get(code) ?? (code > 0xff ? `\\u${hex.padStart(4, '0')}` : `\\x${hex.padStart(2, '0')}`)
+function escapeIfNeeded(character: string): string {
+  const namedEscape = escapesByCharacter.get(character)
+  if (namedEscape !== undefined) return namedEscape
+  const codePoint = character.codePointAt(0) ?? 0
+  if (isPrintable(codePoint)) return character
+  const hex = codePoint.toString(16).toUpperCase()
+  if (codePoint > maxSingleUnitCodePoint) return `\\U${hex.padStart(8, '0')}`
+  return codePoint > 0xff ? `\\u${hex.padStart(4, '0')}` : `\\x${hex.padStart(2, '0')}`
 }
 
 function writeLiteralBlock(text: string, indent: number): string {
-  const pad = ' '.repeat(indent)
-  const first = text.charCodeAt(0)
-  // If the text starts with white space, the reader cannot tell the indentation, so it is stated.
-  const indentIndicator = first === spaceCode || isBreak(first) ? '2' : ''
-  const lines = text.replaceAll(/[^\n\r\u0085\u2028\u2029]+/g, (line) => pad + line)
+  const indentation = ' '.repeat(indent)
+  // If the text starts with white space, a parser cannot tell the indentation, so it is stated. The number is relative to the parent, and go-yaml indents each level by 2.
+  const startsWithWhitespace = text.startsWith(' ') || isLineBreak(text.charAt(0))
+  const indentIndicator = startsWithWhitespace ? '2' : ''
+  const lines = text.replaceAll(lineContentPattern, (line) => indentation + line)
   return `|${indentIndicator}${getChompingIndicator(text)}\n${lines}`
 }
 
-/** `-` for no final newline, empty for one, `+` for several. */
+/** Returns `-` if the text has no final line break, nothing if it has one after some text, and `+` otherwise. */
 function getChompingIndicator(text: string): string {
-  if (!isBreak(text.charCodeAt(text.length - 1))) return '-'
-  return text.length === 1 || isBreak(text.charCodeAt(text.length - 2)) ? '+' : ''
+  if (!isLineBreak(text.charAt(text.length - 1))) return '-'
+  const endsWithEmptyLine = text.length === 1 || isLineBreak(text.charAt(text.length - 2))
+  return endsWithEmptyLine ? '+' : ''
 }

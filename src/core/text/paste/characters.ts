@@ -4,41 +4,55 @@ import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './past
 // Repair steps for pasted text that replace the special characters of web pages and word processors. Each
 // step returns the repaired lines with a message, or null if there is nothing to repair.
 
-/**
- * Characters without a width. Those that join letters are part of some languages, so they are only removed
- * where no letter is.
- */
-const invisibleCharacters =
-  /[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]|(?<![^\s\u200c\u200d])[\u200c\u200d]/g
+/** Zero-width spaces, the byte order mark, the soft hyphen, and the marks for the direction of text. */
+const invisibleCharacter = String.raw`[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]`
+/** The zero-width joiner and non-joiner are part of some languages. So they only count at the start of a word, or after another one. */
+const strayJoiner = String.raw`(?<=^|[\s\u200c\u200d])[\u200c\u200d]`
+const invisibleCharacterPattern = new RegExp(`${invisibleCharacter}|${strayJoiner}`, 'g')
 
-/**
- * Spaces of web pages and word processors where YAML needs regular ones: in the indentation, after a colon or
- * dash, and at the end.
- */
-const structuralSpaces =
-  /^[ \u00a0\u2000-\u200a\u202f\u205f\u3000]+|(?<=[:-])[ \u00a0\u2000-\u200a\u202f\u205f\u3000]+|(?<![ \u00a0\u2000-\u200a\u202f\u205f\u3000])[ \u00a0\u2000-\u200a\u202f\u205f\u3000]+$/g
+/** The no-break space and the typographic spaces, for use in a character class. */
+const specialSpaces = String.raw`\u00a0\u2000-\u200a\u202f\u205f\u3000`
+const anySpace = `[ ${specialSpaces}]`
+const specialSpacePattern = new RegExp(`[${specialSpaces}]`)
+const allSpecialSpacesPattern = new RegExp(`[${specialSpaces}]`, 'g')
+const indentation = `^${anySpace}+`
+const spacesAfterColonOrDash = `(?<=[:-])${anySpace}+`
+const trailingSpaces = `(?<!${anySpace})${anySpace}+$`
+/** Matches the spaces that are part of YAML's syntax, and so must be regular ones. */
+const yamlSyntaxSpacesPattern = new RegExp(`${indentation}|${spacesAfterColonOrDash}|${trailingSpaces}`, 'g')
+const quotedString = String.raw`"(?:\\.|[^"\\])*"|'[^']*'`
+const stringOrSpecialSpacesPattern = new RegExp(`${quotedString}|[${specialSpaces}]+`, 'g')
 
-const specialSpace = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/
+/** Matches `name =` and `block "label" {`. */
+const terraformStatementPattern = /^\s*["\w.-]+(?:\s+"[^"]*")*\s*[={]/
+const closingBracketPattern = /^\s*[}\])]/
+/** Matches `helm …` and `$ sudo ./vcluster …`. */
+const commandPattern = /^\s*(?:[$>#]\s+)?(?:sudo\s+)?(?:\S*[/\\])?(?:helm|vcluster)\s/
+/** Matches the single backslash that continues a command on the next line. */
+const lineContinuationPattern = /[^\\]\\$/
 
-/** Matches quoted texts, which are skipped, and special spaces outside of them. */
-const outsideQuotes = /"(?:\\.|[^"\\])*"|'[^']*'|[\u00a0\u2000-\u200a\u202f\u205f\u3000]+/g
+const curlyQuoteOrDashPattern = /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/
+/** Matches a long dash or a bullet that starts a list item. */
+const listBulletPattern = /^(?<indentation>\s*)[–—•](?=\s)/
+/** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
+const blockScalarHeaderPattern = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
 
-/**
- * Checks whether a line is Terraform or a command, in which a special space between two words is an error as
- * well.
- */
-const isCode = (line: string, previousLine = ''): boolean =>
-  // Matches `name =`, `block "label" {`, a closing bracket, or `helm …`; or a line that a backslash
-  // continues.
-  /^\s*(?:["\w.-]+(?:\s+"[^"]*")*\s*(?:=|\{)|[}\])]|(?:[$>#]\s+)?(?:sudo\s+)?(?:\S*[/\\])?(?:helm|vcluster)\s)/.test(
-    line,
-  ) || /[^\\]\\$/.test(previousLine)
+/** Splits `  - name: value # comment` into the indentation with list dashes, the key, the colon and the rest. */
+const linePartsPattern =
+  /^(?<prefix>[ \t]*(?:- +)*)(?:(?<key>[^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(?<colon>:[ \t]+|:$))?(?<rest>.*)$/
+const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/
+
+const doubleQuotes = '“”„‟″"'
+/** Matches a whole key or value in double or single quotes. Either quote may be a straight one, as in `“text"`. */
+const quotedScalarPattern = /^[“”„‟″"][^“”„‟″"]*[“”‟″"]$|^[‘’‚‛′'][^‘’‚‛′']*[‘’‛′']$/
+/** Matches each item of `[“a”, ‘b’]`. A closing quote cannot start a match, so that the text between two items is not taken for one. */
+const curlyQuotedItemPattern = /[“„‟″][^“”„‟″"]*[”“‟″]|[‘‚‛′][^‘’‚‛′']*[’‘‛′]/g
 
 export function removeInvisibleCharacters(lines: readonly string[]): PasteRepairResult | null {
   return repairMatchingLines(
     lines,
     () => t`Invisible characters (zero-width) were copied with the text. They are not part of the file.`,
-    (line) => (isComment(line) ? null : line.replaceAll(invisibleCharacters, '')),
+    (line) => (isComment(line) ? line : line.replaceAll(invisibleCharacterPattern, '')),
   )
 }
 
@@ -46,67 +60,82 @@ export function replaceSpecialSpaces(lines: readonly string[]): PasteRepairResul
   return repairMatchingLines(
     lines,
     () => t`The text has no-break spaces, as in web pages. YAML, Terraform and shells need regular spaces.`,
-    (line, index) =>
-      specialSpace.test(line)
-        ? line.replaceAll(isCode(line, lines[index - 1]) ? outsideQuotes : structuralSpaces, (match) =>
-            /^["']/.test(match) ? match : match.replaceAll(new RegExp(specialSpace, 'g'), ' '),
-          )
-        : null,
+    (line, index) => repairSpacesInLine(line, lines[index - 1] ?? ''),
   )
 }
 
-const isComment = (line: string): boolean => /^\s*#/.test(line)
+/** In Terraform and commands, any special space outside of a string is an error. In YAML, it can be part of an unquoted text. */
+function repairSpacesInLine(line: string, previousLine: string): string {
+  if (!specialSpacePattern.test(line)) return line
+  if (!isTerraformOrCommand(line, previousLine))
+    return line.replaceAll(yamlSyntaxSpacesPattern, toRegularSpaces)
+  return line.replaceAll(stringOrSpecialSpacesPattern, (match) => {
+    const isString = match.startsWith('"') || match.startsWith("'")
+    return isString ? match : toRegularSpaces(match)
+  })
+}
 
-/** Captures the indentation with list dashes, the key, its colon, and the rest of a line. */
-const linePartsPattern = /^([ \t]*(?:- +)*)(?:([^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(:[ \t]+|:$))?(.*)$/
-/**
- * A whole value, and an item in brackets, in quotes of any style. The groups are the text in double and in
- * single quotes.
- */
-const quotedValue = /^[“”„‟″"]([^“”„‟″"]*)[“”‟″"]$|^[‘’‚‛′']([^‘’‚‛′']*)[‘’‛′']$/
-const quotedListItem = /[“„‟″]([^“”„‟″"]*)[”“‟″]|[‘‚‛′]([^‘’‚‛′']*)[’‘‛′]/g
-/** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
-const blockScalarHeader = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
+function toRegularSpaces(spaces: string): string {
+  return spaces.replaceAll(allSpecialSpacesPattern, ' ')
+}
 
-/**
- * Replaces the curly quotes and long dashes of word processors where YAML needs straight quotes and `-`. Text
- * within strings is kept.
- */
+function isTerraformOrCommand(line: string, previousLine: string): boolean {
+  const isTerraform = terraformStatementPattern.test(line) || closingBracketPattern.test(line)
+  return isTerraform || commandPattern.test(line) || lineContinuationPattern.test(previousLine)
+}
+
+/** Replaces the curly quotes, long dashes and bullets of word processors where YAML needs straight quotes and `-`. Text within strings is kept. */
 export function replaceCurlyQuotes(lines: readonly string[]): PasteRepairResult | null {
-  if (!lines.some((line) => /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/.test(line))) return null
-  // The indentation of the line that started the current block text, whose lines stay unchanged; -1 outside
-  // of one.
-  let blockScalarIndent = -1
+  if (!lines.some((line) => curlyQuoteOrDashPattern.test(line))) return null
+  const blockScalarLineIndices = findBlockScalarLines(lines)
   return repairMatchingLines(
     lines,
     () =>
       t`The text has curly quotes or long dashes, as word processors write them. YAML needs straight quotes and "-".`,
-    (line) => {
-      const indent = line.search(/\S/)
-      if (blockScalarIndent >= 0 && (isBlankLine(line) || indent > blockScalarIndent)) return null
-      blockScalarIndent = blockScalarHeader.test(line) ? indent : -1
-      return isComment(line) ? null : straightenQuotes(line.replace(/^(\s*)[–—•](?=\s)/, '$1-'))
+    (line, index) => {
+      if (blockScalarLineIndices.has(index) || isComment(line)) return line
+      return straightenLine(line.replace(listBulletPattern, '$<indentation>-'))
     },
   )
 }
 
-function straightenQuotes(line: string): string {
-  const [, start = '', key, colon = '', rest = ''] = linePartsPattern.exec(line) ?? []
-  const [, value = '', comment = ''] = /^(.*?)([ \t]+#.*)?$/.exec(rest) ?? []
-  const isFlow = /^[[{]/.test(value) && !/["']/.test(value)
-  const repairedValue = isFlow
-    ? value.replaceAll(quotedListItem, (_, double?: string, single?: string) =>
-        wrapInStraightQuotes(double, single),
-      )
-    : value.replace(quotedValue, (match, double?: string, single?: string) =>
-        /[‘’‚‛′“”„‟″]/.test(match) ? wrapInStraightQuotes(double, single) : match,
-      )
-  const name =
-    key?.replace(quotedValue, (_, double?: string, single?: string) =>
-      wrapInStraightQuotes(double, single),
-    ) ?? ''
-  return start + name + colon + repairedValue + comment
+/** Returns the indices of the lines that are the content of a `|` or `>` block. */
+function findBlockScalarLines(lines: readonly string[]): ReadonlySet<number> {
+  const indices = new Set<number>()
+  let headerIndent: number | null = null
+  for (const [index, line] of lines.entries()) {
+    const indent = line.search(/\S/)
+    if (headerIndent !== null && (isBlankLine(line) || indent > headerIndent)) indices.add(index)
+    else headerIndent = blockScalarHeaderPattern.test(line) ? indent : null
+  }
+  return indices
 }
 
-const wrapInStraightQuotes = (double: string | undefined, single: string | undefined): string =>
-  double === undefined ? `'${single ?? ''}'` : `"${double}"`
+function straightenLine(line: string): string {
+  const { prefix = '', key = '', colon = '', rest = '' } = linePartsPattern.exec(line)?.groups ?? {}
+  const { value = '', comment = '' } = valueAndCommentPattern.exec(rest)?.groups ?? {}
+  return prefix + straightenScalar(key) + colon + straightenValue(value) + comment
+}
+
+function straightenValue(value: string): string {
+  const isInBrackets = value.startsWith('[') || value.startsWith('{')
+  // Next to straight quotes, the curly ones may be the content of a string.
+  const hasStraightQuotes = /["']/.test(value)
+  if (isInBrackets && !hasStraightQuotes)
+    return value.replaceAll(curlyQuotedItemPattern, straightenOuterQuotes)
+  return straightenScalar(value)
+}
+
+function straightenScalar(scalar: string): string {
+  return quotedScalarPattern.test(scalar) ? straightenOuterQuotes(scalar) : scalar
+}
+
+/** Converts `“text”` to `"text"`, and `‘text’` to `'text'`. */
+function straightenOuterQuotes(quotedText: string): string {
+  const quote = doubleQuotes.includes(quotedText.charAt(0)) ? '"' : "'"
+  return quote + quotedText.slice(1, -1) + quote
+}
+
+function isComment(line: string): boolean {
+  return /^\s*#/.test(line)
+}

@@ -1,22 +1,35 @@
 import { removeInvisibleCharacters } from './characters.ts'
 import { removeCodeFence } from './code-block.ts'
 import { removeLineNumbers } from './line-numbers.ts'
-import type { PasteRepair } from './paste-repair.ts'
+import type { PasteRepair, PasteRepairResult } from './paste-repair.ts'
 import { removeColourCodes } from './terminal.ts'
 
 // Cleans the pasted output of a program, such as Helm or kubectl, of what was added on its way through
 // terminals, mails and web pages.
 
-const steps: readonly PasteRepair[] = [
+const repairSteps: readonly PasteRepair[] = [
   removeColourCodes,
   removeInvisibleCharacters,
   removeCodeFence,
-  // A single line may begin with a time, so short texts are skipped. The callback accepts any content after
-  // the numbers.
-  (lines) => (lines.length > 2 ? removeLineNumbers(lines, () => true) : null),
+  removeOutputLineNumbers,
 ]
 
-const entities: Readonly<Record<string, string>> = { quot: '"', '#34': '"', '#39': "'", lt: '<', gt: '>' }
+/** A time at the start of a line looks like a line number, so shorter texts keep their numbers. */
+const minLinesWithNumbers = 3
+
+/** Matches the marks with which mails and chats quote a line, such as `> > `. */
+const quoteMarksPattern = /^[ \t]{0,9}(?:[>│┃] ?)+/
+const specialSpacePattern = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g
+/** Matches the backslashes with which a log has escaped a quote, as in `\"`. */
+const quoteEscapePattern = /\\{1,9}(?=")/g
+
+const charactersByHtmlEntity: Readonly<Record<string, string>> = {
+  quot: '"',
+  '#34': '"',
+  '#39': "'",
+  lt: '<',
+  gt: '>',
+}
 
 /**
  * Removes the quote marks of a mail from a line, and restores the plain spaces, quotes and characters that
@@ -24,30 +37,33 @@ const entities: Readonly<Record<string, string>> = { quot: '"', '#34': '"', '#39
  */
 export const normalizeOutputLine = (line: string): string =>
   line
-    .replace(/^[ \t]{0,9}(?:[>│┃] ?)+/, '')
-    .replaceAll(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, ' ')
+    .replace(quoteMarksPattern, '')
+    .replaceAll(specialSpacePattern, ' ')
     .replaceAll(/[“”„‟″]/g, '"')
     .replaceAll(/[‘’‚‛′]/g, "'")
-    .replaceAll(/&(quot|#34|#39|lt|gt);/g, (match, name: string) => entities[name] ?? match)
-    // Quotes that a log has escaped: `\"`.
-    .replaceAll(/\\{1,9}(?=")/g, '')
+    .replaceAll(/&(quot|#34|#39|lt|gt);/g, (match, name: string) => charactersByHtmlEntity[name] ?? match)
+    .replaceAll(quoteEscapePattern, '')
 
-/**
- * Returns the lines of a text without colours, invisible characters, line numbers and code fences. Each line
- * keeps its number.
- */
+/** Returns the lines of a text without colours, invisible characters, line numbers and code fences. A removed line stays as an empty one, so each line keeps its index. */
 export function removePasteMarks(text: string): readonly string[] {
   let lines: readonly string[] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
-  for (const step of steps) {
-    const outcome = step(lines)
-    if (outcome && 'lines' in outcome) lines = outcome.lines
+  for (const step of repairSteps) {
+    const result = step(lines)
+    // A step that finds nothing, or a problem that it cannot repair, leaves the lines as they are.
+    if (result && 'lines' in result) lines = result.lines
   }
   return lines
 }
 
-/**
- * Returns the cleaned lines of an output. Each line keeps its number. Unlike in `cleanPaste`, the text is not
- * YAML, so commands and indentation are kept.
- */
+/** Returns the cleaned lines of an output, each at its original index. Unlike in `cleanPaste`, the text is not YAML, so commands and indentation are kept. */
 export const cleanPastedOutput = (text: string): readonly string[] =>
   removePasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
+
+function removeOutputLineNumbers(lines: readonly string[]): PasteRepairResult | null {
+  return lines.length >= minLinesWithNumbers ? removeLineNumbers(lines, isOutputLine) : null
+}
+
+/** Unlike a YAML file, a program's output can have any text after a line number. */
+function isOutputLine(): boolean {
+  return true
+}

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { readValues } from '../values/yaml.ts'
-import { cleanPaste } from './clean-paste.ts'
+import { type CleanedPaste, cleanPaste } from './clean-paste.ts'
 import { removePasteMarks } from './clean-output.ts'
 
 const tree = await loadKnownSettingsTree()
@@ -100,7 +100,8 @@ test.each<[string, string, number, RegExp]>([
 test('leaves text in block scalars and comments alone', () => {
   const text =
     '\ufeff# “quoted”\na:\n  b: |\n    “x”\n    $ cat a\n    <<<<<<< HEAD\n    ```\n    > c\n    – d\nc: it’s “fine” here\n'
-  expect(cleanPaste(text, tree)).toEqual({ text, file: text, damage: [], question: null })
+  const unchangedPaste: CleanedPaste = { text, file: text, damage: [], question: null }
+  expect(cleanPaste(text, tree)).toEqual(unchangedPaste)
 })
 
 const cases = join(import.meta.dirname, '../../chart/corpus/cases')

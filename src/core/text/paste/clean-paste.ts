@@ -33,46 +33,71 @@ const steps: readonly PasteRepair[] = [
 /** The steps are repeated, because a quoted mail may contain another one. */
 const maxRounds = 3
 
-/** A text as it was before it was copied. */
+const lineBreakPattern = /\r\n?|\n/
+
+/** The result of repairing a pasted text. */
 export interface CleanedPaste {
-  /** Each line has the same number as in the copied text; removed ones are empty. */
+  /** The repaired text, in which removed lines are empty, so that line numbers still refer to the pasted text. */
   readonly text: string
-  /** The same without the removed lines, to save it. */
+  /** The repaired text to save as a file. */
   readonly file: string
   /** What was removed, replaced or restored; empty for a clean text. */
   readonly damage: readonly PasteProblem[]
-  /** Damage that only the user can repair; it makes the text unreadable. */
+  /** Damage that only the user can repair, such as a merge conflict. If there is any, the text is unchanged. */
   readonly question: PasteProblem | null
 }
 
 /**
- * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost
- * indentation.
+ * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost indentation.
+ * @param knownSettings the chart's settings, whose nesting shows how the lines were indented
  */
-export function cleanPaste(text: string, tree: KnownSettingsTree): CleanedPaste {
-  const unchanged = { text, file: text, damage: [], question: null }
+export function cleanPaste(text: string, knownSettings: KnownSettingsTree): CleanedPaste {
   // The YAML reader will reject a text of this length anyway.
-  if (text.length > inputLimits.textCharacters) return unchanged
-  // Helm accepts a byte order mark at the start.
-  const originalLines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
-  let lines: readonly string[] = originalLines
-  const damage: PasteProblem[] = []
-  const allSteps = [...steps, (before: readonly string[]) => restoreIndentation(before, tree)]
-  for (let round = 0; round < maxRounds; round++) {
-    const damageCountBefore = damage.length
-    for (const step of allSteps) {
-      const outcome = step(lines)
-      if (!outcome) continue
-      if ('problemForUser' in outcome) return { ...unchanged, question: outcome.problemForUser }
-      lines = outcome.lines
-      damage.push(outcome.repairedProblem)
-    }
-    if (damage.length === damageCountBefore) break
+  if (text.length > inputLimits.textCharacters) return keepUnchanged(text, null)
+  // Helm accepts a byte order mark at the start, so it does not count as damage.
+  const originalLines = text.replace(/^\ufeff/, '').split(lineBreakPattern)
+  const result = repairInRounds(originalLines, [
+    ...steps,
+    (lines) => restoreIndentation(lines, knownSettings),
+  ])
+  if ('problemForUser' in result) return keepUnchanged(text, result.problemForUser)
+  const { lines: repairedLines, repairedProblems } = result
+  if (repairedProblems.length === 0) return keepUnchanged(text, null)
+  const lineBreak = lineBreakPattern.exec(text)?.[0] ?? '\n'
+  const remainingLines = repairedLines.filter((line, index) => {
+    const wasRemoved = isBlankLine(line) && !isBlankLine(originalLines[index] ?? '')
+    return !wasRemoved
+  })
+  return {
+    text: repairedLines.join(lineBreak),
+    file: remainingLines.join(lineBreak),
+    damage: repairedProblems,
+    question: null,
   }
-  if (damage.length === 0) return unchanged
-  const lineBreak = /\r\n?|\n/.exec(text)?.[0] ?? '\n'
-  const remainingLines = lines.filter(
-    (line, index) => !isBlankLine(line) || isBlankLine(originalLines[index] ?? ''),
-  )
-  return { text: lines.join(lineBreak), file: remainingLines.join(lineBreak), damage, question: null }
+}
+
+function keepUnchanged(text: string, problemForUser: PasteProblem | null): CleanedPaste {
+  return { text, file: text, damage: [], question: problemForUser }
+}
+
+type RoundsResult =
+  | { readonly lines: readonly string[]; readonly repairedProblems: readonly PasteProblem[] }
+  | { readonly problemForUser: PasteProblem }
+
+/** Runs all repairs again until a round finds nothing. Stops at the first problem that only the user can resolve. */
+function repairInRounds(originalLines: readonly string[], repairs: readonly PasteRepair[]): RoundsResult {
+  let lines = originalLines
+  const repairedProblems: PasteProblem[] = []
+  for (let round = 0; round < maxRounds; round++) {
+    const problemCountBefore = repairedProblems.length
+    for (const repair of repairs) {
+      const result = repair(lines)
+      if (!result) continue
+      if ('problemForUser' in result) return result
+      lines = result.lines
+      repairedProblems.push(result.repairedProblem)
+    }
+    if (repairedProblems.length === problemCountBefore) break
+  }
+  return { lines, repairedProblems }
 }

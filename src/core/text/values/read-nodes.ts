@@ -16,7 +16,7 @@ import {
   YAMLException,
 } from 'js-yaml'
 import { trimBlankEnd } from '../go/line-breaks.ts'
-import { resolveScalar } from '../go/read-yaml.ts'
+import { resolveScalar } from '../go/resolve-scalar.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
 import { parseYamlEvents } from './yaml.ts'

@@ -7,7 +7,7 @@ import {
 } from 'js-yaml'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
-import { resolveScalar } from '../go/read-yaml.ts'
+import { resolveScalar } from '../go/resolve-scalar.ts'
 import { type Json, isObject, type JsonObject } from '../json.ts'
 
 // Writes values files and manifests as YAML that people can read, and that Helm reads back unchanged.

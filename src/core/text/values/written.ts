@@ -1,4 +1,4 @@
-import { resolveScalar } from '../go/read-yaml.ts'
+import { resolveScalar } from '../go/resolve-scalar.ts'
 import type { Json, Path } from '../json.ts'
 import { type YamlNode, findYamlNode } from './nodes.ts'
 import { parseYamlRoots } from './read-nodes.ts'

@@ -68,7 +68,7 @@ const limits = { steps: 20_000_000, outputCharacters: 64 * 1024 ** 2, stringChar
  */
 export function createGoTemplateFiller(missingKey: MissingKey): FillText {
   const context = { functions: applicationSetFunctions, missingKey }
-  const plainRun = TemplateRun.start(new Map(), new WorkBudget(limits), context)
+  const plainRun = TemplateRun.startWithoutTemplates(new WorkBudget(limits), context)
   const toTemplateData = memoizePerObject((parameters: TracedMap) => deepCopyGoValue(toPlainJson(parameters)))
   return (scalar, parameters) => {
     const text = String(scalar.value)
@@ -110,7 +110,7 @@ function traceOutputLines(
   const values = new MarkedValues(markers)
   const getMarker = (offset: number): string =>
     markers.getMarker(locateLine?.(findLineIndex(lineStarts, offset) + 1) ?? location, 'template')
-  const tracedRun = TemplateRun.start(new Map(), new WorkBudget(limits), {
+  const tracedRun = TemplateRun.startWithoutTemplates(new WorkBudget(limits), {
     ...context,
     evaluator: (environment, data) => new TracingEvaluator(environment, data, values, getMarker),
   })

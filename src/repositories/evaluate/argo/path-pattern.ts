@@ -55,7 +55,7 @@ export function compilePathPattern(pattern: string, style: PatternStyle): (path:
     } else source += quoteMeta(character)
   }
   // `Regex` matches in linear time. Its second argument would count the steps, which is not needed here.
-  const regex = new Regex(`^(?:${source}${')'.repeat(openBraces)})$`, () => undefined)
+  const regex = new Regex(`^(?:${source}${')'.repeat(openBraces)})$`)
   return (path) => regex.matches(path)
 }
 

@@ -99,7 +99,7 @@ function listMatchingSteps(node: TracedValue | undefined, key: string): PathWith
     if (/^\d+$/.test(key)) return [Number(key)]
     return node?.kind === 'list' ? [] : [key]
   }
-  const pattern = new Regex(filter.value, () => undefined)
+  const pattern = new Regex(filter.value)
   return items.flatMap((item, index) => {
     const text = getTracedString(item, filter.field)
     return text && pattern.matches(text.value) ? [index] : []

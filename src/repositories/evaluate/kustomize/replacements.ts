@@ -1,4 +1,4 @@
-import { resolveScalar } from '../../../core/text/go/read-yaml.ts'
+import { resolveScalar } from '../../../core/text/go/resolve-scalar.ts'
 import { parseTracedFile } from '../read-traced.ts'
 import {
   isTracedTrue,

@@ -182,11 +182,9 @@ function createFieldTest(
   const pattern = getTracedString(selector, [field])?.value
   if (pattern === undefined) return () => true
   if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
-  const regex = new Regex(`^(?:${pattern})$`, ignoreWorkSteps)
+  const regex = new Regex(`^(?:${pattern})$`)
   return (text) => text === pattern || regex.matches(text)
 }
-
-const ignoreWorkSteps = (): void => undefined
 
 export function parseGroupVersionKind(object: TracedValue): GroupVersionKind {
   const apiVersion = getStringOrEmpty(object, ['apiVersion'])

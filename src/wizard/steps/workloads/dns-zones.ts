@@ -142,8 +142,8 @@ export const withZoneServers = (
       typeof serverList === 'string' ? serverList.split(/\s+/) : [],
     )
     const peers = [...new Set(servers)].flatMap((server) => {
-      const address = parseIpAddress(server, true)
-      return address ? [{ ipBlock: { cidr: `${server}/${address.bits}` } }] : []
+      const address = parseIpAddress(server, { isStrict: true })
+      return address ? [{ ipBlock: { cidr: `${server}/${address.addressBits}` } }] : []
     })
     return [path, peers.length > 0 ? [...rules, { to: peers, ports: dnsPorts }] : rules]
   })

@@ -59,7 +59,9 @@ function parseZone(text: string): Parsed<string> {
 /** The forward plugin takes at most 15 servers, and before CoreDNS 1.14.4 no host names. */
 function parseServers(text: string): Parsed<string> {
   const servers = [...new Set(text.split(/[\s,;]+/).filter(Boolean))]
-  return servers.length > 0 && servers.length <= 15 && servers.every((server) => parseIpAddress(server, true))
+  return servers.length > 0 &&
+    servers.length <= 15 &&
+    servers.every((server) => parseIpAddress(server, { isStrict: true }))
     ? { ok: true, value: servers.join(' ') }
     : { ok: false, reason: t`Enter 1 to 15 IP addresses, such as 10.0.0.2, 10.0.0.3.` }
 }

@@ -1,6 +1,7 @@
 import type { Secret } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
-import { toYaml, compareGoYamlKeys } from '../../../text/go/to-yaml.ts'
+import { toYaml } from '../../../text/go/to-yaml.ts'
+import { compareGoYamlKeys } from '../../../text/go/key-order.ts'
 import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { type TemplateContext, type Template, HelmError } from '../context.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { load, loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
-import { helmYamlOptions } from '../../../text/go/read-yaml.ts'
+import { helmYamlOptions } from '../../../text/go/yaml-schema.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { dumpManifests } from '../../../text/values/write-yaml.ts'
 import { hostileText } from './hostile-text.arbitrary.ts'

@@ -1,5 +1,5 @@
 import { encodeBase64Bytes, bytesToGoString } from '../encodings.ts'
-import { quoteMeta, Regex } from '../regex/regex.ts'
+import { compileGlob } from '../glob.ts'
 import { parseVersion } from '../semver.ts'
 import { toYaml } from '../to-yaml.ts'
 import type { Release } from '../../../config.ts'
@@ -7,44 +7,7 @@ import { defineGoFunction } from './function.ts'
 import { GoInt, GoObject, nilList, type GoMap } from './value.ts'
 import { getBaseName } from '../../basics.ts'
 
-// Builds the objects that Helm passes to every template: `.Capabilities`, `.Release` and `.Files`. A
-// `GoObject` takes the name of its Go type, its data, its methods, and optionally the text that it prints as.
-
-/**
- * Returns a matcher for paths. `*` and `?` stay within a folder, and `**` does not. `[a-z]`, `[!a]` and
- * `{one,other}` work too. For any pattern, the time is proportional to the length of the path.
- */
-export function compileGlob(pattern: string): (path: string) => boolean {
-  let source = ''
-  let openBraces = 0
-  for (let index = 0; index < pattern.length; index++) {
-    const character = pattern.charAt(index)
-    const characterClass = character === '[' ? /^\[([!^]?)([^\]]+)\]/.exec(pattern.slice(index)) : null
-    if (characterClass) {
-      const [classText, negation, members] = characterClass
-      source += `[${negation ? '^' : ''}${members}]`
-      index += classText.length - 1
-    } else if (pattern.startsWith('**', index)) {
-      source += '(?s:.*)'
-      index++
-    } else if (character === '*') source += '[^/]*'
-    else if (character === '?') source += '[^/]'
-    else if (character === '{') {
-      source += '(?:'
-      openBraces++
-    } else if (openBraces > 0 && character === '}') {
-      source += ')'
-      openBraces--
-    } else if (openBraces > 0 && character === ',') source += '|'
-    else if (character === '\\') {
-      index++
-      source += quoteMeta(pattern.charAt(index))
-    } else source += quoteMeta(character)
-  }
-  // The callback would count the work, which is not limited here.
-  const regex = new Regex(`^(?:${source})$`, () => undefined)
-  return (path) => regex.matches(path)
-}
+// Builds the objects that Helm passes to every template: `.Capabilities`, `.Release` and `.Files`.
 
 /** The API versions that `helm template` 4.1.4 assumes for every Kubernetes version. */
 const apiVersions = Object.entries({
@@ -133,8 +96,10 @@ export function buildFilesObject(files: readonly PackedFile[]): GoObject {
   const formatAsYamlMap = (encode: (data: Uint8Array) => string): string =>
     toYaml(Object.fromEntries(files.map(({ name, data }) => [getBaseName(name), encode(data)])))
   const contents: GoMap = {}
-  for (const { name, data } of files)
+  for (const { name, data } of files) {
+    // A getter encodes a file only if a template reads it.
     Object.defineProperty(contents, name, { get: () => buildBytesObject(data), enumerable: true })
+  }
   return new GoObject({
     type: 'engine.files',
     data: contents,
@@ -142,8 +107,8 @@ export function buildFilesObject(files: readonly PackedFile[]): GoObject {
       Get: defineGoFunction(['string'], ([name]) => bytesToGoString(readFile(name))),
       GetBytes: defineGoFunction(['string'], ([name]) => buildBytesObject(readFile(name))),
       Glob: defineGoFunction(['string'], ([pattern]) => {
-        const matches = compileGlob(pattern)
-        return buildFilesObject(files.filter(({ name }) => matches(name)))
+        const matchesGlob = compileGlob(pattern)
+        return buildFilesObject(files.filter(({ name }) => matchesGlob(name)))
       }),
       AsConfig: defineGoFunction([], () => formatAsYamlMap(bytesToGoString)),
       AsSecrets: defineGoFunction([], () => formatAsYamlMap(encodeBase64Bytes)),

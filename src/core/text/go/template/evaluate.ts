@@ -12,11 +12,13 @@ import {
   isGoMap,
   isGoValueNonEmpty,
   getGoType,
+  type GoMap,
   type ParameterType,
   type TemplateEngineServices,
   type GoFunction,
 } from './value.ts'
 import { WorkBudget } from './work-budget.ts'
+import { TemplateVariableScope } from './variable-scope.ts'
 import type {
   TextStatement,
   Statement,
@@ -26,48 +28,7 @@ import type {
   BranchStatement,
 } from './syntax-tree.ts'
 
-// Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a
-// template writes as `.`. A pipeline's `targets` are the variables that receive its value, and `assigns` is
-// true for `=` and false for `:=`.
-
-/** The visible variables, innermost last. */
-export class Scope {
-  private readonly names: string[] = ['$']
-  private readonly values: GoValue[]
-
-  constructor(root: GoValue) {
-    this.values = [root]
-  }
-
-  get size(): number {
-    return this.names.length
-  }
-
-  /** Removes the variables declared since the scope had this size. */
-  shrink(size: number): void {
-    this.names.length = size
-    this.values.length = size
-  }
-
-  declare(name: string, value: GoValue): void {
-    this.names.push(name)
-    this.values.push(value)
-  }
-
-  assign(name: string, value: GoValue): void {
-    this.values[this.indexOf(name)] = value
-  }
-
-  get(name: string): GoValue {
-    return this.values[this.indexOf(name)]
-  }
-
-  private indexOf(name: string): number {
-    const index = this.names.lastIndexOf(name)
-    if (index < 0) throw createGoError(`undefined variable "${name}"`)
-    return index
-  }
-}
+// Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a template writes as `.`. Go has two kinds of nothing: "no value" is `undefined` here, and any field of it is no value again; nil is `null`, and reading a field of it fails.
 
 /**
  * Go's option `missingkey`, which decides what reading a key that a map lacks does:
@@ -80,13 +41,13 @@ export type MissingKey = 'default' | 'zero' | 'error'
 /** What an evaluator needs from the rendering that it is part of. */
 export interface Environment extends TemplateEngineServices {
   readonly budget: WorkBudget
-  /** Offset of the current statement, for messages. */
+  /** The offset of the current statement in its template, for messages. */
   at: number
   readonly missingKey: MissingKey
   functionNamed(name: string): GoFunction | undefined
 }
 
-/** Functions that read all of their arguments, including nested values. */
+/** These functions read all nested values of their arguments, so the work budget is charged for each of those. */
 const deeplyReadingFunctions = new Set(
   `toYaml toJson toPrettyJson toRawJson mustToYaml mustToJson mustToPrettyJson mustToRawJson deepCopy mustDeepCopy deepEqual has
   mustHas uniq mustUniq without mustWithout toString toStrings print println printf quote squote cat join sortAlpha`.split(
@@ -94,34 +55,33 @@ const deeplyReadingFunctions = new Set(
   ),
 )
 
+/** `range` over an integer builds all entries first, so the integer must be below this limit. */
+const rangeIntegerLimit = 100_000n
+
 /** How a statement ended: normally, or with `break` or `continue`. */
-type Signal = 'done' | 'break' | 'continue'
+type ControlFlow = 'done' | 'break' | 'continue'
 
-const maxRangeCount = 100_000n
-
-/**
- * The arguments of a call: those in the template and, if `piped` is true, the result of the previous command
- * in `last`.
- */
-interface CallArguments {
-  readonly args: readonly Expression[]
-  readonly piped: boolean
-  readonly last: GoValue
+/** The result of the previous command of a pipeline. It is wrapped, because the value itself may be undefined. */
+interface PipedArgument {
+  readonly value: GoValue
 }
-const noArguments: CallArguments = { args: [], piped: false, last: undefined }
 
-/**
- * Executes one template, with its own variables. Subclasses can override the protected methods to trace
- * values.
- */
+/** In `.name | trunc 5`, the call of `trunc` has the expression `5`, and the name as its piped, last argument. */
+interface CallArguments {
+  readonly expressions: readonly Expression[]
+  readonly pipedArgument: PipedArgument | null
+}
+const noArguments: CallArguments = { expressions: [], pipedArgument: null }
+
+/** Executes one template, with its own variables. Subclasses can override the protected methods to trace values. */
 export class Evaluator {
   protected readonly environment: Environment
-  private readonly scope: Scope
+  private readonly scope: TemplateVariableScope
   private output = ''
 
   constructor(environment: Environment, data: GoValue) {
     this.environment = environment
-    this.scope = new Scope(data)
+    this.scope = new TemplateVariableScope(data)
   }
 
   /** Returns the output of a template body. */
@@ -135,15 +95,15 @@ export class Evaluator {
     this.output += text
   }
 
-  private runStatements(dot: GoValue, body: readonly Statement[]): Signal {
+  private runStatements(dot: GoValue, body: readonly Statement[]): ControlFlow {
     for (const statement of body) {
-      const signal = this.runStatement(dot, statement)
-      if (signal !== 'done') return signal
+      const controlFlow = this.runStatement(dot, statement)
+      if (controlFlow !== 'done') return controlFlow
     }
     return 'done'
   }
 
-  private runStatement(dot: GoValue, statement: Statement): Signal {
+  private runStatement(dot: GoValue, statement: Statement): ControlFlow {
     this.environment.budget.chargeSteps(1)
     if (statement.type === 'text') {
       this.write(this.writtenText(statement))
@@ -165,8 +125,8 @@ export class Evaluator {
 
   private runAction(dot: GoValue, pipeline: Pipeline): void {
     const value = this.evaluatePipeline(dot, pipeline)
-    // An assignment prints nothing. `budget` is charged for all work, to stop hostile templates.
-    if (pipeline.variableNames.length > 0) return
+    const isAssignment = pipeline.variableNames.length > 0
+    if (isAssignment) return
     this.environment.budget.chargeForValue(value)
     this.write(this.printed(value))
   }
@@ -179,101 +139,105 @@ export class Evaluator {
     return formatActionOutput(value)
   }
 
-  private runBranch(dot: GoValue, branch: BranchStatement): Signal {
-    const size = this.scope.size
-    const value = this.evaluatePipeline(dot, branch.pipeline, branch.type === 'range')
-    const signal =
-      branch.type === 'range' ? this.runRange(dot, branch, value) : this.runCondition(dot, branch, value)
-    this.scope.shrink(size)
-    return signal
+  /** Runs an `if`, `with` or `range`. The variables that it declares end with it. */
+  private runBranch(dot: GoValue, branch: BranchStatement): ControlFlow {
+    const outerVariableCount = this.scope.variableCount
+    const controlFlow = branch.type === 'range' ? this.runRange(dot, branch) : this.runIfOrWith(dot, branch)
+    this.scope.truncate(outerVariableCount)
+    return controlFlow
   }
 
-  private runCondition(dot: GoValue, branch: BranchStatement, value: GoValue): Signal {
+  private runIfOrWith(dot: GoValue, branch: BranchStatement): ControlFlow {
+    const value = this.evaluatePipeline(dot, branch.pipeline)
     if (!isGoValueNonEmpty(value)) return this.runStatements(dot, branch.elseBody)
     return this.runStatements(branch.type === 'with' ? value : dot, branch.body)
   }
 
-  private runRange(dot: GoValue, branch: BranchStatement, value: GoValue): Signal {
-    const items = this.entries(value)
-    if (items.length === 0) return this.runStatements(dot, branch.elseBody)
-    const size = this.scope.size
-    for (const [key, item] of items) {
+  private runRange(dot: GoValue, branch: BranchStatement): ControlFlow {
+    const collection = this.evaluateCommands(dot, branch.pipeline.commands)
+    const entries = this.entries(collection)
+    if (entries.length === 0) return this.runStatements(dot, branch.elseBody)
+    const outerVariableCount = this.scope.variableCount
+    for (const [key, item] of entries) {
       this.environment.budget.chargeSteps(1)
-      this.setTargets(branch.pipeline, key, item)
-      const signal = this.runStatements(item, branch.body)
-      this.scope.shrink(size)
-      if (signal === 'break') break
+      this.setLoopVariables(branch.pipeline, key, item)
+      const controlFlow = this.runStatements(item, branch.body)
+      this.scope.truncate(outerVariableCount)
+      if (controlFlow === 'break') break
     }
     return 'done'
   }
 
-  /**
-   * Returns the entries of a range: a list with its indices, a map by its sorted keys, the whole numbers
-   * below a number.
-   */
-  protected entries(collection: GoValue): readonly (readonly [GoValue, GoValue])[] {
+  /** Returns the keys and items of a `range`: a list with its indices, a map by its sorted keys, or the whole numbers below an integer. */
+  protected entries(collection: GoValue): readonly (readonly [key: GoValue, item: GoValue])[] {
     const value = unwrapGoObject(collection)
     if (value === undefined || value === null) return []
     if (isGoList(value)) return value.map((item, index) => [new GoInt(index, 'int'), item])
-    if (isGoMap(value)) return sortGoKeys(value as never).map((key) => [key, value[key] ?? null])
-    if (value instanceof GoInt && value.value < maxRangeCount)
-      return Array.from({ length: Math.max(Number(value.value), 0) }, (_, i) => {
-        const item = new GoInt(i, value.kind)
+    if (isGoMap(value)) return sortGoKeys(value).map((key) => [key, value[key] ?? null])
+    if (value instanceof GoInt && value.value < rangeIntegerLimit) {
+      return Array.from({ length: Math.max(Number(value.value), 0) }, (_, index) => {
+        const item = new GoInt(index, value.kind)
         return [item, item]
       })
+    }
     throw createGoError(`range can't iterate over ${getGoType(value)}`)
   }
 
-  private setTargets({ variableNames, isReassignment }: Pipeline, key: GoValue, item: GoValue): void {
-    const [first, second] = variableNames
-    if (first === undefined) return
-    if (second === undefined) this.setTarget(first, item, isReassignment)
-    else {
-      this.setTarget(first, key, isReassignment)
-      this.setTarget(second, item, isReassignment)
-    }
+  /** Sets the variables of `range $item := …` or `range $key, $item := …`. */
+  private setLoopVariables(pipeline: Pipeline, key: GoValue, item: GoValue): void {
+    const keyName = pipeline.variableNames.at(-2)
+    const itemName = pipeline.variableNames.at(-1)
+    if (keyName !== undefined) this.setVariable(pipeline, keyName, key)
+    if (itemName !== undefined) this.setVariable(pipeline, itemName, item)
   }
 
-  private setTarget(name: string, value: GoValue, assigns: boolean): void {
-    if (assigns) this.scope.assign(name, value)
+  private setVariable({ isReassignment }: Pipeline, name: string, value: GoValue): void {
+    if (isReassignment) this.scope.assign(name, value)
     else this.scope.declare(name, value)
   }
 
-  /**
-   * Returns the value of a pipeline and assigns it to the pipeline's variables. In a `range`, the loop
-   * assigns them instead.
-   */
-  private evaluatePipeline(dot: GoValue, pipeline: Pipeline, isRange = false): GoValue {
-    let value: GoValue
-    let piped = false
-    for (const command of pipeline.commands) {
-      // The nil that a command returns counts as no value (undefined), on which fields can still be read.
-      value = this.evaluateCommand(dot, command, piped, value) ?? undefined
-      piped = true
-    }
-    if (!isRange)
-      for (const name of pipeline.variableNames) this.setTarget(name, value, pipeline.isReassignment)
+  /** Returns the value of a pipeline, and assigns it to the pipeline's variables. */
+  private evaluatePipeline(dot: GoValue, pipeline: Pipeline): GoValue {
+    const value = this.evaluateCommands(dot, pipeline.commands)
+    for (const name of pipeline.variableNames) this.setVariable(pipeline, name, value)
     return value
   }
 
-  private evaluateCommand(dot: GoValue, command: PipelineCommand, piped: boolean, last: GoValue): GoValue {
-    const [first] = command
-    if (command.length === 1 && !piped) {
-      if (first.type === 'nil') throw createGoError('nil is not a command')
-      return this.evaluateExpression(dot, first)
+  private evaluateCommands(dot: GoValue, commands: readonly PipelineCommand[]): GoValue {
+    let lastResult: PipedArgument | null = null
+    for (const command of commands) {
+      lastResult = { value: nilToNoValue(this.evaluateCommand(dot, command, lastResult)) }
     }
-    const callArguments = { args: command.slice(1), piped, last }
-    if (first.type === 'function') return this.call(dot, first.name, callArguments)
-    if (first.type !== 'field' && first.type !== 'variable' && first.type !== 'chain')
-      throw createGoError(`can't give argument to non-function ${first.type}`)
-    const name = first.path.at(-1)
-    if (name === undefined) throw createGoError(`can't give argument to non-function ${first.type}`)
-    const receiver = this.evaluateExpression(dot, { ...first, path: first.path.slice(0, -1) })
-    return this.evaluateMember(dot, receiver, name, callArguments)
+    return lastResult?.value
+  }
+
+  /** Evaluates a lone expression, or calls a function or method with arguments. */
+  private evaluateCommand(
+    dot: GoValue,
+    command: PipelineCommand,
+    pipedArgument: PipedArgument | null,
+  ): GoValue {
+    const [head] = command
+    if (command.length === 1 && !pipedArgument) {
+      if (head.type === 'nil') throw createGoError('nil is not a command')
+      return this.evaluateExpression(dot, head)
+    }
+    const callArguments = { expressions: command.slice(1), pipedArgument }
+    if (head.type === 'function') return this.evaluateFunctionByName(dot, head.name, callArguments)
+    // Only a method call remains, such as `.Files.Get "a"`.
+    const hasFields = head.type === 'field' || head.type === 'variable' || head.type === 'chain'
+    const methodName = hasFields ? head.path.at(-1) : undefined
+    if (!hasFields || methodName === undefined) {
+      throw createGoError(`can't give argument to non-function ${head.type}`)
+    }
+    const receiver = this.evaluateExpression(dot, { ...head, path: head.path.slice(0, -1) })
+    return this.evaluateMember(dot, receiver, methodName, callArguments)
   }
 
   private evaluateExpression(dot: GoValue, expression: Expression): GoValue {
     switch (expression.type) {
+      case 'dot':
+        return dot
       case 'field':
         return this.followPath(dot, dot, expression.path)
       case 'variable':
@@ -281,89 +245,78 @@ export class Evaluator {
       case 'chain':
         return this.followPath(
           dot,
-          this.evaluateExpression(dot, expression.base) ?? undefined,
+          nilToNoValue(this.evaluateExpression(dot, expression.base)),
           expression.path,
         )
       case 'function':
-        return this.call(dot, expression.name, noArguments)
+        return this.evaluateFunctionByName(dot, expression.name, noArguments)
       case 'pipeline':
         return this.evaluatePipeline(dot, expression.pipeline)
-      case 'bool':
-      case 'string':
-        return expression.value
-      case 'number':
-        return expression.isWrittenAsFloat ? expression.float : new GoInt(expression.int ?? 0n, 'int')
       case 'nil':
         return null
-      case 'dot':
-        break
+      case 'number':
+        return expression.isWrittenAsFloat ? expression.float : new GoInt(expression.int ?? 0n, 'int')
+      default:
+        // Booleans and strings remain.
+        return expression.value
     }
-    return dot
   }
 
-  private followPath(dot: GoValue, start: GoValue, path: readonly string[]): GoValue {
+  /** Reads a chain of fields, such as `.a.b.c`. An entry that exists but is empty yields nil. */
+  private followPath(dot: GoValue, start: GoValue, fieldNames: readonly string[]): GoValue {
     let value = start
-    for (const name of path) {
+    for (const name of fieldNames) {
       if (isGoMap(value) && Object.hasOwn(value, name)) value = value[name] ?? null
       else value = this.evaluateMember(dot, value, name, noArguments)
     }
     return value
   }
 
-  /**
-   * `.name` of a value: a method or a field. A missing value has every field, but null in a map or list has
-   * none.
-   */
-  private evaluateMember(dot: GoValue, value: GoValue, name: string, callArguments: CallArguments): GoValue {
+  /** Evaluates `.name` on a receiver, which calls a method or reads a field. */
+  private evaluateMember(
+    dot: GoValue,
+    receiver: GoValue,
+    name: string,
+    callArguments: CallArguments,
+  ): GoValue {
     const { missingKey } = this.environment
-    if (value === undefined && missingKey === 'error')
-      throw createGoError(`nil data; no entry for key "${name}"`)
-    if (value === undefined) return undefined
-    if (value === null) throw createGoError(`nil pointer evaluating interface {}.${name}`)
-    const method = value instanceof GoObject ? value.methods[name] : undefined
-    if (method) return this.invoke(dot, name, method, callArguments)
-    const fields = unwrapGoObject(value)
-    if (callArguments.args.length > 0 || callArguments.piped)
-      throw createGoError(`${name} is not a method but has arguments`)
-    if (isGoMap(value) && !Object.hasOwn(value, name)) {
-      if (missingKey === 'error') throw createGoError(`map has no entry for key "${name}"`)
-      if (missingKey === 'default') return undefined
+    if (receiver === null) throw createGoError(`nil pointer evaluating interface {}.${name}`)
+    if (receiver === undefined) {
+      if (missingKey === 'error') throw createGoError(`nil data; no entry for key "${name}"`)
+      return undefined
     }
-    if (isGoMap(value))
-      return name === 'AsMap' && getGoType(value) === 'common.Values'
-        ? { ...value }
-        : getMapEntryOrZeroValue(value, name)
-    if (isGoMap(fields) && Object.hasOwn(fields, name)) return fields[name]
-    throw createGoError(`can't evaluate field ${name} in type ${getGoType(value)}`)
+    const method = receiver instanceof GoObject ? receiver.methods[name] : undefined
+    if (method) return this.evaluateCall(dot, name, method, callArguments)
+    const objectData = unwrapGoObject(receiver)
+    if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
+    if (isGoMap(receiver)) return readMapField(receiver, name, missingKey)
+    if (isGoMap(objectData) && Object.hasOwn(objectData, name)) return objectData[name]
+    throw createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
   }
 
-  private call(dot: GoValue, name: string, callArguments: CallArguments): GoValue {
+  private evaluateFunctionByName(dot: GoValue, name: string, callArguments: CallArguments): GoValue {
     if (name === 'and' || name === 'or') return this.evaluateAndOr(dot, name, callArguments)
     const goFunction = this.environment.functionNamed(name)
     if (!goFunction) throw createGoError(`function "${name}" not defined`)
-    return this.invoke(dot, name, goFunction, callArguments)
+    return this.evaluateCall(dot, name, goFunction, callArguments)
   }
 
-  private invoke(
+  /** Evaluates the arguments of a function or method, applies it, and charges the work budget for that. */
+  private evaluateCall(
     dot: GoValue,
     name: string,
     goFunction: GoFunction,
-    { args, piped, last }: CallArguments,
+    callArguments: CallArguments,
   ): GoValue {
-    // `rest` is the type of any further arguments, or null if the function takes none.
-    const { parameters, restParameterType } = goFunction
-    const count = args.length + (piped ? 1 : 0)
-    if (count < parameters.length || (count > parameters.length && restParameterType === null))
-      throw createGoError(`wrong number of args for ${name}: want ${parameters.length} got ${count}`)
-    const values: unknown[] = []
-    for (const arg of args)
-      values.push(this.evaluateArgument(dot, arg, parameters[values.length] ?? restParameterType ?? 'any'))
-    if (piped) values.push(this.convert(last, parameters[args.length] ?? restParameterType ?? 'any'))
-    if (deeplyReadingFunctions.has(name))
-      for (const value of values) this.environment.budget.chargeForValue(value as GoValue)
+    const { budget } = this.environment
+    checkArgumentCount(name, goFunction, countArguments(callArguments))
+    const values = this.evaluateArguments(dot, goFunction, callArguments)
+    if (deeplyReadingFunctions.has(name)) {
+      for (const value of values) budget.chargeForValue(value as GoValue)
+    }
     const result = this.result(name, goFunction, values)
-    if (typeof result === 'string') this.environment.budget.chargeForString(result.length)
-    else if (isGoList(result)) this.environment.budget.chargeSteps(result.length)
+    if (typeof result === 'string') budget.chargeForString(result.length)
+    else if (isGoList(result)) budget.chargeSteps(result.length)
     return result
   }
 
@@ -371,32 +324,80 @@ export class Evaluator {
     return goFunction.call(values, this.environment)
   }
 
-  /** Returns the argument, if its type matches the parameter. */
-  protected convert(value: GoValue, type: ParameterType): unknown {
-    return convertArgument(value, type)
-  }
-
-  /** `and` and `or` stop at the first value that decides. */
-  private evaluateAndOr(dot: GoValue, name: 'and' | 'or', { args, piped, last }: CallArguments): GoValue {
-    if (args.length === 0 && !piped)
-      throw createGoError(`wrong number of args for ${name}: want at least 1 got 0`)
-    let value: GoValue
-    for (const arg of args) {
-      value = this.evaluateArgument(dot, arg, 'any') as GoValue
-      // `or` stops at a true value, and `and` at a false one.
-      if (isGoValueNonEmpty(value) === (name === 'or')) return value
+  private evaluateArguments(dot: GoValue, goFunction: GoFunction, callArguments: CallArguments): unknown[] {
+    const { expressions, pipedArgument } = callArguments
+    const values: unknown[] = []
+    for (const [index, expression] of expressions.entries()) {
+      values.push(this.evaluateArgument(dot, expression, getParameterType(goFunction, index)))
     }
-    return piped ? last : value
+    if (pipedArgument)
+      values.push(this.convert(pipedArgument.value, getParameterType(goFunction, expressions.length)))
+    return values
   }
 
-  /** Converts an argument to the parameter's type: an untyped whole number becomes an `int`. */
+  /** A number literal has no type of its own, so a whole one fits an `int` parameter. */
   private evaluateArgument(dot: GoValue, expression: Expression, type: ParameterType): unknown {
     if (expression.type === 'number' && type === 'int') {
       if (expression.int === null) throw createGoError('expected integer')
       return Number(expression.int)
     }
-    if (expression.type === 'nil' && type !== 'any' && type !== 'map')
-      throw createGoError(`cannot assign nil to ${type}`)
+    const canBeNil = type === 'any' || type === 'map'
+    if (expression.type === 'nil' && !canBeNil) throw createGoError(`cannot assign nil to ${type}`)
     return this.convert(this.evaluateExpression(dot, expression), type)
   }
+
+  /** Throws Go's error if the value does not fit the parameter. */
+  protected convert(value: GoValue, type: ParameterType): unknown {
+    return convertArgument(value, type)
+  }
+
+  /** `or` stops at the first true value, and `and` at the first false one. Later arguments are not evaluated. */
+  private evaluateAndOr(dot: GoValue, name: 'and' | 'or', callArguments: CallArguments): GoValue {
+    if (countArguments(callArguments) === 0) {
+      throw createGoError(`wrong number of args for ${name}: want at least 1 got 0`)
+    }
+    let value: GoValue
+    for (const expression of callArguments.expressions) {
+      value = this.evaluateArgument(dot, expression, 'any') as GoValue
+      const isTrue = isGoValueNonEmpty(value)
+      const isDecided = name === 'or' ? isTrue : !isTrue
+      if (isDecided) return value
+    }
+    return callArguments.pipedArgument ? callArguments.pipedArgument.value : value
+  }
+}
+
+/** The nil that a command returns counts as no value, so its fields can still be read. */
+function nilToNoValue(value: GoValue): GoValue {
+  return value ?? undefined
+}
+
+function readMapField(map: GoMap, name: string, missingKey: MissingKey): GoValue {
+  if (!Object.hasOwn(map, name)) {
+    if (missingKey === 'error') throw createGoError(`map has no entry for key "${name}"`)
+    if (missingKey === 'default') return undefined
+  }
+  // Helm's `.Values` has the Go type `common.Values`, whose method `AsMap` returns it as an ordinary map.
+  const isAsMapCall = name === 'AsMap' && getGoType(map) === 'common.Values'
+  return isAsMapCall ? { ...map } : getMapEntryOrZeroValue(map, name)
+}
+
+function countArguments({ expressions, pipedArgument }: CallArguments): number {
+  return pipedArgument ? expressions.length + 1 : expressions.length
+}
+
+function checkArgumentCount(
+  name: string,
+  { parameters, restParameterType }: GoFunction,
+  count: number,
+): void {
+  const hasTooFew = count < parameters.length
+  const hasTooMany = count > parameters.length && restParameterType === null
+  if (hasTooFew || hasTooMany) {
+    throw createGoError(`wrong number of args for ${name}: want ${parameters.length} got ${count}`)
+  }
+}
+
+function getParameterType({ parameters, restParameterType }: GoFunction, index: number): ParameterType {
+  return parameters[index] ?? restParameterType ?? 'any'
 }

@@ -1,16 +1,13 @@
+import { isValidCodePoint } from '../encodings.ts'
 import { trimBlankEnd } from '../line-breaks.ts'
 import { createGoError } from './value.ts'
 
-// Splits a Go template into tokens. An action is the part between `{{` and `}}`.
+// Splits a Go template into tokens. An action is the part between `{{` and `}}`. With a "trim marker", `{{- ` removes the white space before the action, and ` -}}` that after it.
 
-/**
- * `left` and `right` are `{{` and `}}`, `open` and `close` are parentheses, `declare` is `:=`, and `end` ends
- * the template.
- */
 export type TokenKind =
   | 'text'
-  | 'left'
-  | 'right'
+  | 'actionStart'
+  | 'actionEnd'
   | 'space'
   | 'identifier'
   | 'keyword'
@@ -25,66 +22,27 @@ export type TokenKind =
   | 'declare'
   | 'assign'
   | 'pipe'
-  | 'open'
-  | 'close'
+  | 'openingParenthesis'
+  | 'closingParenthesis'
   | 'comma'
-  | 'end'
+  | 'endOfTemplate'
 
-/**
- * A token of a template. `text` is the decoded content of a literal, or the name of a field without the dot.
- */
 export interface Token {
   readonly kind: TokenKind
+  /** For a literal, this is its decoded content, and for a field, its name without the dot. */
   readonly text: string
-  /** Offset in the template; only for `left` and `text`. */
+  /** The position in the template. Only `actionStart` and `text` have it. */
   readonly at?: number
 }
 
-/**
- * Matches `\n` and the like, `\xff`, `\uffff`, `\Uffffffff`, an octal `\377`, or any other (invalid) escape.
- */
-const escapePattern =
-  /\\(?:([abfnrtv\\"'])|x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-7]{3})|([^]|$))/g
-const namedEscapes: Readonly<Record<string, string>> = {
-  a: '\u0007',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-  '"': '"',
-  "'": "'",
+interface ActionEnd {
+  /** The offset after the `}}`. */
+  readonly endOffset: number
+  readonly trimsFollowingText: boolean
 }
 
-/** Decodes the content of a Go literal. `quote`: its type of quotes, the only one that may be escaped. */
-function unquote(content: string, quote: '"' | "'"): string {
-  return content.replace(
-    escapePattern,
-    (
-      sequence,
-      name?: string,
-      hexByte?: string,
-      shortUnicode?: string,
-      longUnicode?: string,
-      octal?: string,
-    ) => {
-      if (name !== undefined) {
-        if ((name === '"' || name === "'") && name !== quote) throw createGoError('invalid syntax in literal')
-        return namedEscapes[name] ?? ''
-      }
-      const code = octal
-        ? Number.parseInt(octal, 8)
-        : Number.parseInt(hexByte ?? shortUnicode ?? longUnicode ?? '', 16)
-      const isByte = hexByte !== undefined || octal !== undefined
-      // `code` is NaN for an unknown escape. Bytes above ASCII and surrogates are not accepted.
-      const isInRange = code <= (isByte ? 0x7f : 0x10ffff)
-      const isSurrogate = code >= 0xd800 && code <= 0xdfff
-      if (!isInRange || isSurrogate) throw createGoError(`invalid syntax in literal: ${sequence}`)
-      return String.fromCodePoint(code)
-    },
-  )
+interface Action extends ActionEnd {
+  readonly tokens: readonly Token[]
 }
 
 const keywords = new Set([
@@ -100,126 +58,156 @@ const keywords = new Set([
   'continue',
 ])
 
-/**
- * Splits a template into text and the tokens of its actions, with trim markers and comments already applied.
- */
+const actionStartPattern = /\{\{(?:-[ \t\r\n])?/y
+const actionEndPattern = /(?:[ \t\r\n]-)?}}/y
+const whitespacePattern = /[ \t\r\n]+/y
+
+const hexNumber = String.raw`0[xX][0-9a-fA-F_]+(?:[pP][-+]?\d+)?`
+const binaryNumber = '0[bB][01_]+'
+const octalNumber = '0[oO][0-7_]+'
+const decimalNumber = String.raw`(?:[0-9][0-9_]*(?:\.[0-9_]*)?|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9_]+)?`
+const nameCharacter = String.raw`[\p{L}\p{Nd}_]`
+/** Matches `-1.5e3`, `0xff`, `0b11` and `0o644`, unless a letter follows. */
+const numberPattern = new RegExp(
+  `[-+]?(?:${hexNumber}|${binaryNumber}|${octalNumber}|${decimalNumber})(?!${nameCharacter})`,
+  'uy',
+)
+
+/** The first pattern that matches wins, so `.5` is a number, and `.a` a field instead of a dot. */
+const tokenPatterns: readonly { readonly kind: TokenKind; readonly pattern: RegExp }[] = [
+  { kind: 'declare', pattern: /:=/y },
+  { kind: 'assign', pattern: /=/y },
+  { kind: 'pipe', pattern: /\|/y },
+  { kind: 'openingParenthesis', pattern: /\(/y },
+  { kind: 'closingParenthesis', pattern: /\)/y },
+  { kind: 'comma', pattern: /,/y },
+  { kind: 'number', pattern: numberPattern },
+  { kind: 'field', pattern: /\.[\p{L}\p{Nd}_]+/uy },
+  { kind: 'dot', pattern: /\./y },
+  { kind: 'variable', pattern: /\$[\p{L}\p{Nd}_]*/uy },
+  { kind: 'identifier', pattern: /[\p{L}\p{Nd}_]+/uy },
+  { kind: 'string', pattern: /"(?:[^"\\\n]|\\[^\n])*"/y },
+  { kind: 'string', pattern: /`[^`]*`/y },
+  { kind: 'char', pattern: /'(?:[^'\\\n]|\\[^\n])+'/y },
+]
+
+const nameKinds = new Set<TokenKind>(['field', 'dot', 'variable', 'identifier'])
+/** Matches what may follow a name. So `.my-key` is an error. */
+const nameTerminatorPattern = /[ \t\r\n.,|:()]|}}|$/y
+
+/** Matches `\xff`, `\uffff`, `\Uffffffff`, the octal `\377`, or else a backslash with the next character. */
+const escapePattern = /\\(?:x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|[0-7]{3}|.?)/gs
+const charactersByEscape = new Map([
+  ['\\a', '\u0007'],
+  ['\\b', '\b'],
+  ['\\f', '\f'],
+  ['\\n', '\n'],
+  ['\\r', '\r'],
+  ['\\t', '\t'],
+  ['\\v', '\v'],
+  ['\\\\', '\\'],
+])
+const maxAsciiCode = 0x7f
+
+/** Splits a template into text and the tokens of its actions, with trim markers and comments already applied. */
 export function tokenizeTemplate(source: string): Token[] {
   const tokens: Token[] = []
-  let position = 0
-  let trimLeft = false
-  while (position < source.length) {
-    const start = source.indexOf('{{', position)
-    const text = source.slice(position, start < 0 ? source.length : start)
-    const actionStart = start + 2
-    // `{{- ` trims the right end of the text before it, and ` -}}` the left end of the text after it.
-    const trimRight = start >= 0 && /^-[ \t\r\n]/.test(source.slice(actionStart, actionStart + 2))
-    const leftTrimmed = trimLeft ? text.replace(/^[ \t\r\n]+/, '') : text
-    const trimmed = trimRight ? trimBlankEnd(leftTrimmed) : leftTrimmed
-    if (trimmed) tokens.push({ kind: 'text', text: trimmed, at: position + text.length - leftTrimmed.length })
-    if (start < 0) break
-    const from = actionStart + (trimRight ? 2 : 0)
-    const action = source.startsWith('/*', from) ? skipComment(source, from) : lexAction(source, from)
+  let textStart = 0
+  while (textStart < source.length) {
+    const actionOffset = source.indexOf('{{', textStart)
+    if (actionOffset < 0) {
+      tokens.push({ kind: 'text', text: source.slice(textStart), at: textStart })
+      break
+    }
+    const delimiter = matchAtOffset(actionStartPattern, source, actionOffset) ?? '{{'
+    const rawText = source.slice(textStart, actionOffset)
+    const text = hasTrimMarker(delimiter) ? trimBlankEnd(rawText) : rawText
+    if (text !== '') tokens.push({ kind: 'text', text, at: textStart })
+    const action = readActionOrComment(source, actionOffset + delimiter.length)
     tokens.push(...action.tokens)
-    position = action.end
-    trimLeft = action.trims
+    textStart = action.trimsFollowingText ? skipWhitespace(source, action.endOffset) : action.endOffset
   }
-  tokens.push({ kind: 'end', text: '' })
+  tokens.push({ kind: 'endOfTemplate', text: '' })
   return tokens
 }
 
-interface Action {
-  readonly tokens: readonly Token[]
-  /** Start of the text after the action. */
-  readonly end: number
-  /** Whether the action ends with `-}}`, which removes the white space after it. */
-  readonly trims: boolean
+function readActionOrComment(source: string, contentStart: number): Action {
+  return source.startsWith('/*', contentStart)
+    ? readComment(source, contentStart)
+    : readAction(source, contentStart)
 }
 
-const closingDelimiter = /}}|[ \t\r\n]-}}/y
-
-function matchRightDelimiter(source: string, position: number): Pick<Action, 'end' | 'trims'> | null {
-  closingDelimiter.lastIndex = position
-  const match = closingDelimiter.exec(source)
-  return match ? { end: position + match[0].length, trims: match[0].length > 2 } : null
+function readComment(source: string, commentStart: number): Action {
+  const closingOffset = source.indexOf('*/', commentStart)
+  if (closingOffset < 0) throw createGoError('unclosed comment')
+  const actionEnd = matchActionEnd(source, closingOffset + '*/'.length)
+  if (!actionEnd) throw createGoError('comment ends before closing delimiter')
+  return { tokens: [], ...actionEnd }
 }
 
-function skipComment(source: string, from: number): Action {
-  const end = source.indexOf('*/', from)
-  if (end < 0) throw createGoError('unclosed comment')
-  const delimiter = matchRightDelimiter(source, end + 2)
-  if (!delimiter) throw createGoError('comment ends before closing delimiter')
-  return { tokens: [], ...delimiter }
-}
-
-function lexAction(source: string, from: number): Action {
-  const tokens: Token[] = [{ kind: 'left', text: '{{', at: from }]
-  let position = from
-  let depth = 0
-  for (;;) {
-    const delimiter = matchRightDelimiter(source, position)
-    if (delimiter) {
-      if (depth > 0) throw createGoError('unclosed left paren')
-      tokens.push({ kind: 'right', text: '}}' })
-      return { tokens, ...delimiter }
-    }
-    const [token, end] = readToken(source, position)
-    if (token.kind === 'open') depth++
-    if (token.kind === 'close') depth--
-    if (depth < 0) throw createGoError('unexpected right paren')
+function readAction(source: string, contentStart: number): Action {
+  const tokens: Token[] = [{ kind: 'actionStart', text: '{{', at: contentStart }]
+  let offset = contentStart
+  let parenthesisDepth = 0
+  let actionEnd = matchActionEnd(source, offset)
+  while (!actionEnd) {
+    const { token, endOffset } = readToken(source, offset)
+    if (token.kind === 'openingParenthesis') parenthesisDepth++
+    if (token.kind === 'closingParenthesis') parenthesisDepth--
+    if (parenthesisDepth < 0) throw createGoError('unexpected right paren')
     tokens.push(token)
-    position = end
+    offset = endOffset
+    actionEnd = matchActionEnd(source, offset)
   }
+  if (parenthesisDepth > 0) throw createGoError('unclosed left paren')
+  tokens.push({ kind: 'actionEnd', text: '}}' })
+  return { tokens, ...actionEnd }
 }
 
-const patterns: readonly (readonly [TokenKind, RegExp])[] = [
-  ['declare', /:=/y],
-  ['assign', /=/y],
-  ['pipe', /\|/y],
-  ['open', /\(/y],
-  ['close', /\)/y],
-  ['comma', /,/y],
-  [
-    'number',
-    /[-+]?(?:0[xX][0-9a-fA-F_]+(?:[pP][-+]?\d+)?|0[bB][01_]+|0[oO][0-7_]+|(?:[0-9][0-9_]*(?:\.[0-9_]*)?|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9_]+)?)(?![\p{L}\p{Nd}_])/uy,
-  ],
-  ['field', /\.[\p{L}\p{Nd}_]+/uy],
-  ['dot', /\./y],
-  ['variable', /\$[\p{L}\p{Nd}_]*/uy],
-  ['identifier', /[\p{L}\p{Nd}_]+/uy],
-  ['string', /"(?:[^"\\\n]|\\[^\n])*"/y],
-  ['string', /`[^`]*`/y],
-  ['char', /'(?:[^'\\\n]|\\[^\n])+'/y],
-]
-const blanks = /[ \t\r\n]+/y
-const terminator = /[ \t\r\n.,|:()]|}}|$/y
-const kindsNeedingTerminator = new Set<TokenKind>(['field', 'dot', 'variable', 'identifier'])
+function matchActionEnd(source: string, offset: number): ActionEnd | null {
+  const delimiter = matchAtOffset(actionEndPattern, source, offset)
+  if (delimiter === null) return null
+  return { endOffset: offset + delimiter.length, trimsFollowingText: hasTrimMarker(delimiter) }
+}
 
-function readToken(source: string, position: number): readonly [Token, number] {
-  if (position >= source.length) throw createGoError('unclosed action')
-  blanks.lastIndex = position
-  const run = blanks.exec(source)
-  if (run) {
-    const end = position + run[0].length
+function hasTrimMarker(delimiter: string): boolean {
+  return delimiter.includes('-')
+}
+
+function readToken(source: string, offset: number): { readonly token: Token; readonly endOffset: number } {
+  if (offset >= source.length) throw createGoError('unclosed action')
+  const whitespaceEnd = skipWhitespace(source, offset)
+  if (whitespaceEnd > offset) {
     // The last space before `-}}` belongs to that delimiter.
-    return [{ kind: 'space', text: ' ' }, source.startsWith('-}}', end) ? end - 1 : end]
+    const endOffset = source.startsWith('-}}', whitespaceEnd) ? whitespaceEnd - 1 : whitespaceEnd
+    return { token: { kind: 'space', text: ' ' }, endOffset }
   }
-  for (const [kind, pattern] of patterns) {
-    pattern.lastIndex = position
-    const match = pattern.exec(source)
-    if (!match) continue
-    const end = position + match[0].length
-    terminator.lastIndex = end
-    if (kindsNeedingTerminator.has(kind) && !terminator.test(source))
-      throw createGoError(`bad character after ${match[0]}`)
-    return [createToken(kind, match[0]), end]
+  for (const { kind, pattern } of tokenPatterns) {
+    const tokenText = matchAtOffset(pattern, source, offset)
+    if (tokenText === null) continue
+    const endOffset = offset + tokenText.length
+    const isUnterminatedName =
+      nameKinds.has(kind) && matchAtOffset(nameTerminatorPattern, source, endOffset) === null
+    if (isUnterminatedName) throw createGoError(`bad character after ${tokenText}`)
+    return { token: createToken(kind, tokenText), endOffset }
   }
-  throw createGoError(`unexpected character ${source.charAt(position)} in action`)
+  throw createGoError(`unexpected character ${source.charAt(offset)} in action`)
+}
+
+/** Returns the offset after any white space. */
+function skipWhitespace(source: string, offset: number): number {
+  const whitespace = matchAtOffset(whitespacePattern, source, offset) ?? ''
+  return offset + whitespace.length
+}
+
+/** Returns the text that a sticky (`y`) pattern matches at exactly this offset, or null. */
+function matchAtOffset(stickyPattern: RegExp, source: string, offset: number): string | null {
+  stickyPattern.lastIndex = offset
+  return stickyPattern.exec(source)?.[0] ?? null
 }
 
 function createToken(kind: TokenKind, text: string): Token {
-  if (kind === 'string')
-    return { kind, text: text.startsWith('`') ? decodeRawString(text) : unquote(text.slice(1, -1), '"') }
-  if (kind === 'char') return { kind, text: unquote(text.slice(1, -1), "'") }
+  if (kind === 'string' || kind === 'char') return { kind, text: decodeLiteral(text) }
   if (kind === 'field') return { kind, text: text.slice(1) }
   if (kind !== 'identifier') return { kind, text }
   if (keywords.has(text)) return { kind: 'keyword', text }
@@ -227,4 +215,31 @@ function createToken(kind: TokenKind, text: string): Token {
   return text === 'nil' ? { kind: 'nil', text } : { kind, text }
 }
 
-const decodeRawString = (text: string): string => text.slice(1, -1).replaceAll('\r', '')
+/** Returns the content of a literal in quotes or backticks. The latter has no escapes, but loses its carriage returns. */
+function decodeLiteral(literal: string): string {
+  const quote = literal.charAt(0)
+  const content = literal.slice(1, -1)
+  if (quote === '`') return content.replaceAll('\r', '')
+  return content.replace(escapePattern, (escape) => decodeEscape(escape, quote))
+}
+
+function decodeEscape(escape: string, quote: string): string {
+  if (escape === `\\${quote}`) return quote
+  const isOtherQuote = escape === '\\"' || escape === "\\'"
+  if (isOtherQuote) throw createGoError('invalid syntax in literal')
+  const character = charactersByEscape.get(escape) ?? decodeNumericEscape(escape)
+  if (character === null) throw createGoError(`invalid syntax in literal: ${escape}`)
+  return character
+}
+
+/** Returns null for an escape without a number, for a byte above ASCII, and for an invalid code point. */
+function decodeNumericEscape(escape: string): string | null {
+  const marker = escape.charAt(1)
+  const laterDigits = escape.slice(2)
+  if (laterDigits === '') return null
+  const isUnicode = marker === 'u' || marker === 'U'
+  const isHex = isUnicode || marker === 'x'
+  const code = isHex ? Number.parseInt(laterDigits, 16) : Number.parseInt(marker + laterDigits, 8)
+  const isValid = isUnicode ? isValidCodePoint(code) : code <= maxAsciiCode
+  return isValid ? String.fromCodePoint(code) : null
+}

@@ -1,5 +1,5 @@
 import { fitsInt64 } from '../print.ts'
-import { parseGoInt } from '../read-yaml.ts'
+import { parseGoInt } from '../parse-int.ts'
 import type { NumberLiteral } from './syntax-tree.ts'
 import { createGoError } from './value.ts'
 

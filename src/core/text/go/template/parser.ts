@@ -13,12 +13,7 @@ import { createGoError } from './value.ts'
 // Parses a Go template into a syntax tree, with the same errors as Go's text/template. An "action" is the
 // part between `{{` and `}}`.
 
-/** The token `}}`. */
-const actionEnd = 'right'
-const openingParenthesis = 'open'
-const closingParenthesis = 'close'
-const endOfTemplate = 'end'
-const commandEnds: readonly TokenKind[] = [actionEnd, closingParenthesis, 'pipe']
+const commandEnds: readonly TokenKind[] = ['actionEnd', 'closingParenthesis', 'pipe']
 
 /** The types of expressions that cannot follow a `|`. */
 const nonExecutableTypes: readonly Expression['type'][] = ['bool', 'dot', 'nil', 'number', 'string']
@@ -67,7 +62,7 @@ class Parser {
   }
 
   private peek(): Token {
-    return this.tokens[this.tokenIndex] ?? { kind: endOfTemplate, text: '' }
+    return this.tokens[this.tokenIndex] ?? { kind: 'endOfTemplate', text: '' }
   }
 
   private take(): Token {
@@ -112,7 +107,7 @@ class Parser {
   private parseStatements(): StatementList {
     this.enterLevel()
     const body: Statement[] = []
-    for (let token = this.take(); token.kind !== endOfTemplate; token = this.take()) {
+    for (let token = this.take(); token.kind !== 'endOfTemplate'; token = this.take()) {
       if (token.kind === 'text') {
         body.push({ type: 'text', text: token.text, offset: token.at ?? 0 })
         continue
@@ -136,7 +131,7 @@ class Parser {
   private parseAction(keyword: string | null): Statement {
     switch (keyword) {
       case null:
-        return { type: 'action', offset: this.actionOffset, pipeline: this.parsePipeline(actionEnd) }
+        return { type: 'action', offset: this.actionOffset, pipeline: this.parsePipeline('actionEnd') }
       case 'if':
       case 'with':
       case 'range':
@@ -144,7 +139,7 @@ class Parser {
       case 'break':
       case 'continue':
         if (this.loopDepth === 0) throw createGoError(`{{${keyword}}} outside {{range}}`)
-        this.expect(actionEnd)
+        this.expect('actionEnd')
         return { type: keyword }
       case 'template':
         return this.parseTemplateCall()
@@ -158,14 +153,14 @@ class Parser {
     const { actionOffset } = this
     const isRange = type === 'range'
     const outerVariableCount = this.variablesInScope.length
-    const pipeline = this.parsePipeline(actionEnd, isRange)
+    const pipeline = this.parsePipeline('actionEnd', isRange)
     if (isRange) this.loopDepth++
     const { body, closingKeyword } = this.parseStatements()
     if (isRange) this.loopDepth--
     if (closingKeyword === null) throw createGoError(`unclosed {{${type}}}`)
     let elseBody: readonly Statement[] = []
     if (closingKeyword === 'else') elseBody = this.parseElse(type)
-    else this.expect(actionEnd)
+    else this.expect('actionEnd')
     // Forget the variables that the branch declared.
     this.variablesInScope.length = outerVariableCount
     return { type, offset: actionOffset, pipeline, body, elseBody }
@@ -183,10 +178,10 @@ class Parser {
       this.leaveLevel()
       return [nestedBranch]
     }
-    this.expect(actionEnd)
+    this.expect('actionEnd')
     const { body, closingKeyword } = this.parseStatements()
     if (closingKeyword !== 'end') throw createGoError(`expected {{end}} of {{${type}}}`)
-    this.expect(actionEnd)
+    this.expect('actionEnd')
     return body
   }
 
@@ -194,7 +189,7 @@ class Parser {
     const isAtTopLevel = this.depth <= 1
     if (!isAtTopLevel) throw createGoError('unexpected {{define}}')
     const name = this.expect('string').text
-    this.expect(actionEnd)
+    this.expect('actionEnd')
     this.addDefinition(name, this.parseDefinitionBody(name))
   }
 
@@ -215,7 +210,7 @@ class Parser {
     this.loopDepth = 0
     const { body, closingKeyword } = this.parseStatements()
     if (closingKeyword !== 'end') throw createGoError(`unclosed definition of ${name}`)
-    this.expect(actionEnd)
+    this.expect('actionEnd')
     this.variablesInScope = outerVariables
     this.loopDepth = outerLoopDepth
     return body
@@ -224,7 +219,7 @@ class Parser {
   private parseTemplateCall(): Statement {
     const { actionOffset } = this
     const name = this.expect('string').text
-    const pipeline = this.skipOptional(actionEnd) ? null : this.parsePipeline(actionEnd)
+    const pipeline = this.skipOptional('actionEnd') ? null : this.parsePipeline('actionEnd')
     return { type: 'template', offset: actionOffset, name, pipeline }
   }
 
@@ -232,7 +227,7 @@ class Parser {
   private parseBlock(): Statement {
     const { actionOffset } = this
     const name = this.expect('string').text
-    const pipeline = this.parsePipeline(actionEnd)
+    const pipeline = this.parsePipeline('actionEnd')
     this.addDefinition(name, this.parseDefinitionBody(name))
     return { type: 'template', offset: actionOffset, name, pipeline }
   }
@@ -319,8 +314,8 @@ class Parser {
     if (kind === 'number') return parseNumberLiteral(text)
     if (kind === 'char') return parseCharacterLiteral(text)
     if (kind === 'field') return { type: kind, path: [text] }
-    if (kind === openingParenthesis)
-      return { type: 'pipeline', pipeline: this.parsePipeline(closingParenthesis) }
+    if (kind === 'openingParenthesis')
+      return { type: 'pipeline', pipeline: this.parsePipeline('closingParenthesis') }
     if (kind === 'variable') {
       this.requireVariable(text)
       return { type: kind, name: text, path: [] }
@@ -332,6 +327,6 @@ class Parser {
 }
 
 function createUnexpectedTokenError(token: Token): Error {
-  const description = token.kind === endOfTemplate ? 'end of template' : token.text || token.kind
+  const description = token.kind === 'endOfTemplate' ? 'end of template' : token.text || token.kind
   return createGoError(`unexpected ${description}`)
 }

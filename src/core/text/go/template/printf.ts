@@ -1,4 +1,4 @@
-import { encodeUtf8 } from '../encodings.ts'
+import { encodeUtf8, isValidCodePoint } from '../encodings.ts'
 import { formatGoFloat, compareUtf8Bytes } from '../print.ts'
 import {
   formatGoValue,
@@ -9,6 +9,7 @@ import {
   getGoType,
   createUnsupportedError,
   type GoValue,
+  type GoMap,
 } from './value.ts'
 
 // Ports Go's `fmt.Sprint` and `fmt.Sprintf` for the template functions `print` and `printf`, and keeps their
@@ -25,15 +26,17 @@ const namedEscapes = new Map([
   ['"', '\\"'],
   ['\\', '\\\\'],
 ])
-const unprintable = /["\\]|[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu
+/** Matches the quote, the backslash, and any character that is not printable. */
+const needsEscapePattern = /["\\]|[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu
 
 /** Go's `%q`: a double-quoted string with Go's escapes. */
-export const quoteGoString = (text: string): string => `"${text.replace(unprintable, escapeCharacter)}"`
+export const quoteGoString = (text: string): string =>
+  `"${text.replace(needsEscapePattern, escapeCharacter)}"`
 
 function escapeCharacter(character: string): string {
   const code = character.codePointAt(0) ?? 0
   const hex = code.toString(16)
-  if (code >= 0xd800 && code <= 0xdfff) return '\ufffd'
+  if (!isValidCodePoint(code)) return '\ufffd'
   const namedEscape = namedEscapes.get(character)
   if (namedEscape !== undefined) return namedEscape
   if (code < 0x80) return `\\x${hex.padStart(2, '0')}`
@@ -58,65 +61,94 @@ interface Directive {
   readonly precision: number | undefined
 }
 
-/**
- * Captures the flags, width, precision, argument index and verb of `%-5.2[1]f`. Also matches a `%` at the
- * end.
- */
-const directivePattern = /%([-+# 0]*)(\d*)(?:(\.)(\d*))?(?:\[(\d+)\])?([^])|%$/gu
+/** Matches a directive such as `%-5.2[1]f`, or a `%` at the end, which has no verb. */
+const directivePattern =
+  /%(?<flags>[-+# 0]*)(?<width>\d*)(?:\.(?<precision>\d*))?(?:\[(?<argumentNumber>\d+)\])?(?<verb>.)|%$/gsu
 
-/** Go's `Sprintf`. A star as width is not supported. */
+/** A larger width is rejected as unsupported, so that a short format cannot create a huge string. */
+const maxWidth = 1000
+/** JavaScript's `toFixed` accepts no more digits. */
+const maxPrecision = 100
+
+/** Tracks which value the next directive formats. */
+interface ArgumentCursor {
+  readonly values: readonly GoValue[]
+  index: number
+  /** Once a directive such as `%[2]s` has picked a value, Go no longer reports unused ones. */
+  hasExplicitIndex: boolean
+}
+
+/** Go's `Sprintf`. As in Go, a mistake is printed into the output, such as `%!d(MISSING)`. A star as width is not supported. */
 export function sprintf(format: string, values: readonly GoValue[]): string {
-  let argumentIndex = 0
-  let isReordered = false
-  const output = format.replace(
-    directivePattern,
-    (match, flags = '', width = '', point?: string, digits = '', index?: string, verb?: string) => {
-      if (verb === '%') return '%'
-      if (verb === undefined) return '%!(NOVERB)'
-      if (verb === '*' || Number(width) > 1000 || Number(digits) > 100)
-        throw createUnsupportedError(`format ${match}`)
-      if (index !== undefined) {
-        argumentIndex = Number(index) - 1
-        isReordered = true
-        if (argumentIndex < 0 || argumentIndex >= values.length) return `%!${verb}(BADINDEX)`
-      }
-      if (argumentIndex >= values.length) return `%!${verb}(MISSING)`
-      const precision = point === undefined ? undefined : Number(digits)
-      return applyDirective(values[argumentIndex++], { verb, flags, width: Number(width), precision })
-    },
-  )
-  if (argumentIndex >= values.length || isReordered) return output
-  return `${output}%!(EXTRA ${values.slice(argumentIndex).map(formatWithType).join(', ')})`
+  const cursor: ArgumentCursor = { values, index: 0, hasExplicitIndex: false }
+  let output = ''
+  let textStart = 0
+  for (const match of format.matchAll(directivePattern)) {
+    output += format.slice(textStart, match.index) + expandDirective(match, cursor)
+    textStart = match.index + match[0].length
+  }
+  output += format.slice(textStart)
+  const unusedValues = cursor.hasExplicitIndex ? [] : values.slice(cursor.index)
+  if (unusedValues.length === 0) return output
+  return `${output}%!(EXTRA ${unusedValues.map(formatWithType).join(', ')})`
+}
+
+/** Returns the output for a match of `directivePattern`, and moves the cursor past the value that it uses. */
+function expandDirective(match: RegExpExecArray, cursor: ArgumentCursor): string {
+  const { flags = '', width, precision, argumentNumber, verb } = match.groups ?? {}
+  if (verb === '%') return '%'
+  if (verb === undefined) return '%!(NOVERB)'
+  const isTooLarge = Number(width) > maxWidth || Number(precision ?? 0) > maxPrecision
+  if (verb === '*' || isTooLarge) throw createUnsupportedError(`format ${match[0]}`)
+  if (argumentNumber !== undefined) {
+    cursor.index = Number(argumentNumber) - 1
+    cursor.hasExplicitIndex = true
+    if (cursor.index < 0 || cursor.index >= cursor.values.length) return `%!${verb}(BADINDEX)`
+  }
+  if (cursor.index >= cursor.values.length) return `%!${verb}(MISSING)`
+  const value = cursor.values[cursor.index]
+  cursor.index++
+  return applyDirective(value, {
+    verb,
+    flags,
+    width: Number(width),
+    precision: precision === undefined ? undefined : Number(precision),
+  })
 }
 
 /** Formats a value with its type, as Go prints it if it does not match the verb. */
-const formatWithType = (value: GoValue): string =>
-  value === null || value === undefined ? '<nil>' : `${getGoType(value)}=${formatGoValue(value)}`
-
-const formatItem = (value: GoValue, directive: Directive): string =>
-  value === null || value === undefined ? padToWidth('<nil>', directive) : applyDirective(value, directive)
+function formatWithType(value: GoValue): string {
+  return value === null || value === undefined ? '<nil>' : `${getGoType(value)}=${formatGoValue(value)}`
+}
 
 /** Lists and maps apply the directive to their items. */
 function applyDirective(value: GoValue, directive: Directive): string {
   if (directive.verb === 'T') return padToWidth(getGoType(value), directive)
   if (directive.verb === 'v' && directive.flags.includes('#')) throw createUnsupportedError('format %#v')
-  if (value instanceof GoObject)
-    return value.printedText === undefined
-      ? applyDirective(value.data, directive)
-      : applyDirective(value.printedText, directive)
+  if (value instanceof GoObject) return applyDirective(value.printedText ?? value.data, directive)
   if (isGoList(value)) return `[${value.map((item) => formatItem(item, directive)).join(' ')}]`
-  if (isGoMap(value)) {
-    const keys = Object.keys(value).toSorted(compareUtf8Bytes)
-    return `map[${keys.map((key) => `${applyDirective(key, directive)}:${formatItem(value[key], directive)}`).join(' ')}]`
-  }
+  if (isGoMap(value)) return formatMap(value, directive)
   const text = formatScalar(value, directive)
   return text === null ? `%!${directive.verb}(${formatWithType(value)})` : padToWidth(text, directive)
+}
+
+function formatMap(map: GoMap, directive: Directive): string {
+  const keys = Object.keys(map).toSorted(compareUtf8Bytes)
+  const entries = keys.map((key) => `${applyDirective(key, directive)}:${formatItem(map[key], directive)}`)
+  return `map[${entries.join(' ')}]`
+}
+
+/** Within a list or map, nil is `<nil>` for any verb. On its own, it would be a mistake such as `%!s(<nil>)`. */
+function formatItem(item: GoValue, directive: Directive): string {
+  return item === null || item === undefined
+    ? padToWidth('<nil>', directive)
+    : applyDirective(item, directive)
 }
 
 /** Returns null if the verb does not match the value. */
 function formatScalar(value: GoValue, directive: Directive): string | null {
   if (value === null || value === undefined) return directive.verb === 'v' ? '<nil>' : null
-  if (typeof value === 'boolean') return 'vt'.includes(directive.verb) ? String(value) : null
+  if (typeof value === 'boolean') return ['v', 't'].includes(directive.verb) ? String(value) : null
   if (typeof value === 'string') return formatString(value, directive)
   if (value instanceof GoInt) return addSign(formatInteger(value.value, directive), directive)
   return typeof value === 'number' ? addSign(formatFloatDirective(value, directive), directive) : null
@@ -131,13 +163,13 @@ function formatString(value: string, { verb, precision }: Directive): string | n
   return verb === 'x' ? hex : hex.toUpperCase()
 }
 
-const bases: Readonly<Record<string, number>> = { v: 10, d: 10, x: 16, X: 16, o: 8, b: 2 }
+const basesByVerb: Readonly<Record<string, number>> = { v: 10, d: 10, x: 16, X: 16, o: 8, b: 2 }
 
 function formatInteger(value: bigint, { verb, precision = 0 }: Directive): string | null {
   if (verb === 'c') return String.fromCodePoint(Number(value))
   if (verb === 'q') return `'${String.fromCodePoint(Number(value))}'`
   if (verb === 'U') return `U+${value.toString(16).toUpperCase().padStart(4, '0')}`
-  const base = bases[verb]
+  const base = basesByVerb[verb]
   if (base === undefined) return null
   const digits = (value < 0n ? -value : value).toString(base).padStart(precision, '0')
   return (value < 0n ? '-' : '') + (verb === 'X' ? digits.toUpperCase() : digits)
@@ -155,7 +187,7 @@ function formatFloatDirective(value: number, { verb, precision }: Directive): st
     return value
       .toExponential(precision ?? 6)
       .replace(/e([-+])(\d)$/, (_, sign: string, digit: string) => `e${sign}0${digit}`)
-  if ('vgG'.includes(verb)) throw createUnsupportedError('format %g with a precision')
+  if (['v', 'g', 'G'].includes(verb)) throw createUnsupportedError('format %g with a precision')
   return null
 }
 

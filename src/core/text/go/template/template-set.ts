@@ -25,22 +25,30 @@ export interface SourceFile {
 /** Templates by name: those that a file defines, and the file itself under its own name. */
 export type TemplateSet = ReadonlyMap<string, Template>
 
-const parseText = (text: string, extraFunctions?: GoFunctionTable): TemplateProgram =>
-  parseGoTemplate(
-    text,
-    (name) =>
-      templateFunctions.has(name) || (extraFunctions !== undefined && Object.hasOwn(extraFunctions, name)),
-  )
+function parseText(text: string, extraFunctions: GoFunctionTable = {}): TemplateProgram {
+  const isKnownFunction = (name: string): boolean =>
+    templateFunctions.has(name) || Object.hasOwn(extraFunctions, name)
+  return parseGoTemplate(text, isKnownFunction)
+}
 
 /** Parses files into one set; of two templates with the same name, the later one wins, unless it is blank. */
 export function parseTemplateFiles(files: readonly SourceFile[]): TemplateSet {
   const templates = new Map<string, Template>()
   for (const file of files) {
-    const { body, definedTemplates } = runWithErrorLocation(file, null, () => parseText(file.text))
-    for (const [name, templateBody] of [...definedTemplates, [file.name, body] as const])
-      addTemplate(templates, name, { body: templateBody, file })
+    const { body, definedTemplates } = parseFile(file)
+    for (const [name, definedBody] of definedTemplates)
+      addTemplate(templates, name, { body: definedBody, file })
+    addTemplate(templates, file.name, { body, file })
   }
   return templates
+}
+
+function parseFile(file: SourceFile): TemplateProgram {
+  try {
+    return parseText(file.text)
+  } catch (error) {
+    throw needsLocation(error) ? addLocation(error, file.name) : error
+  }
 }
 
 function addTemplate(templates: Map<string, Template>, name: string, template: Template): void {
@@ -50,24 +58,23 @@ function addTemplate(templates: Map<string, Template>, name: string, template: T
 /** Errors that already contain their location. */
 const locatedErrors = new WeakSet<HelmError>()
 
-/**
- * Adds the file and line to an error; messages from the chart's `fail` stay unchanged. Without `getOffset`,
- * only the file is added.
- */
-function runWithErrorLocation<T>(file: SourceFile | null, getOffset: (() => number) | null, run: () => T): T {
-  try {
-    return run()
-  } catch (error) {
-    if (!file || !(error instanceof HelmError) || error.kind === 'fail' || locatedErrors.has(error))
-      throw error
-    const line = getOffset ? `:${file.text.slice(0, getOffset()).split('\n').length}` : ''
-    const withLocation = new HelmError(error.kind, `${file.name}${line}: ${error.message}`)
-    locatedErrors.add(withLocation)
-    throw withLocation
-  }
+/** A message from the chart's `fail` stays unchanged, and any other gets only its innermost location. */
+function needsLocation(error: unknown): error is HelmError {
+  return error instanceof HelmError && error.kind !== 'fail' && !locatedErrors.has(error)
 }
 
-/** Maximum nesting of templates; Helm rejects a template that includes itself 1000 times. */
+function addLocation(error: HelmError, location: string): HelmError {
+  const locatedError = new HelmError(error.kind, `${location}: ${error.message}`)
+  locatedErrors.add(locatedError)
+  return locatedError
+}
+
+function formatFileAndLine(file: SourceFile, offset: number): string {
+  const lineNumber = file.text.slice(0, offset).split('\n').length
+  return `${file.name}:${lineNumber}`
+}
+
+/** Deeper nesting is reported as unsupported, because each level takes room on JavaScript's stack. Helm itself only rejects a template that includes itself 1000 times. */
 const maxIncludeDepth = 400
 
 /** Optional input of a run besides its templates. */
@@ -83,7 +90,7 @@ export interface RunContext {
    * values.
    */
   evaluator?(environment: Environment, data: GoValue, file: SourceFile | null): Evaluator
-  /** Output of named templates that are not available as text; undefined if there is none of that name. */
+  /** Supplies the output for an `include` of a template that is not in the set. Returns undefined if it does not know the name either. */
   named?(name: string, data: GoValue): string | undefined
 }
 
@@ -92,8 +99,8 @@ interface SharedState {
   readonly budget: WorkBudget
   readonly context: RunContext
   /** Caches the parsed form of each string that `tpl` has rendered. */
-  readonly texts: Map<string, TemplateProgram>
-  depth: number
+  readonly programsByText: Map<string, TemplateProgram>
+  includeDepth: number
 }
 
 /** One run of templates, which implements `include` and `tpl`. */
@@ -109,7 +116,12 @@ export class TemplateRun implements Environment {
   }
 
   static start(templates: TemplateSet, budget: WorkBudget, context: RunContext): TemplateRun {
-    return new TemplateRun(templates, { budget, context, texts: new Map(), depth: 0 })
+    return new TemplateRun(templates, { budget, context, programsByText: new Map(), includeDepth: 0 })
+  }
+
+  /** Starts a run that only renders strings, and has no template files. */
+  static startWithoutTemplates(budget: WorkBudget, context: RunContext): TemplateRun {
+    return TemplateRun.start(new Map(), budget, context)
   }
 
   get budget(): WorkBudget {
@@ -143,7 +155,7 @@ export class TemplateRun implements Environment {
     return removeNoValueMarkers(this.renderPlain(text, data))
   }
 
-  /** Go's own output of a string as a template, with `<no value>` for missing values. */
+  /** Renders a string as Go itself does, with the placeholder `<no value>` for each missing value. */
   renderPlain(text: string, data: GoValue): string {
     if (!text.includes('{{')) return text
     const { body, definedTemplates } = this.parseCached(text)
@@ -151,33 +163,42 @@ export class TemplateRun implements Environment {
     return run.execute({ body, file: null }, data)
   }
 
-  private extendTemplates(defined: TemplateProgram['definedTemplates']): TemplateRun {
+  private extendTemplates(definedTemplates: TemplateProgram['definedTemplates']): TemplateRun {
     const templates = new Map(this.templates)
-    for (const [name, body] of defined) addTemplate(templates, name, { body, file: null })
+    for (const [name, body] of definedTemplates) addTemplate(templates, name, { body, file: null })
     return new TemplateRun(templates, this.shared)
   }
 
   private parseCached(text: string): TemplateProgram {
-    const { texts } = this.shared
-    let program = texts.get(text)
-    if (!program) {
-      this.budget.chargeForString(text.length)
-      program = parseText(text, this.shared.context.functions)
-      texts.set(text, program)
-    }
+    const { programsByText, context } = this.shared
+    const cachedProgram = programsByText.get(text)
+    if (cachedProgram) return cachedProgram
+    this.budget.chargeForString(text.length)
+    const program = parseText(text, context.functions)
+    programsByText.set(text, program)
     return program
   }
 
-  private execute({ body, file }: Template, data: GoValue): string {
-    this.shared.depth++
-    if (this.shared.depth > maxIncludeDepth) throw createUnsupportedError('nesting of templates this deep')
+  /** Returns the output of a template, and keeps track of the nesting. */
+  private execute(template: Template, data: GoValue): string {
+    this.shared.includeDepth++
+    if (this.shared.includeDepth > maxIncludeDepth)
+      throw createUnsupportedError('nesting of templates this deep')
     const callerOffset = this.at
-    const { context } = this.shared
-    const run = (): string => (context.evaluator?.(this, data, file) ?? new Evaluator(this, data)).run(body)
-    const output = runWithErrorLocation(file, () => this.at, run)
+    const output = this.evaluateWithErrorLocation(template, data)
     this.at = callerOffset
-    this.shared.depth--
+    this.shared.includeDepth--
     return output
+  }
+
+  private evaluateWithErrorLocation({ body, file }: Template, data: GoValue): string {
+    try {
+      const evaluator = this.shared.context.evaluator?.(this, data, file) ?? new Evaluator(this, data)
+      return evaluator.run(body)
+    } catch (error) {
+      if (file && needsLocation(error)) throw addLocation(error, formatFileAndLine(file, this.at))
+      throw error
+    }
   }
 }
 

@@ -8,32 +8,32 @@ import {
   type TemplateEngineServices,
 } from '../value.ts'
 
-// The date functions of Helm's templates. Go describes a date format by example, with the reference time
-// `Mon Jan 2 15:04:05 MST 2006`.
+// The date functions of Helm's templates. Go describes a date format with a "layout", which shows how the reference time `Mon Jan 2 15:04:05 MST 2006` would look in it.
 
-const months = 'January February March April May June July August September October November December'.split(
-  ' ',
-)
-const days = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')
+const monthNames =
+  'January February March April May June July August September October November December'.split(' ')
+const weekdayNames = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')
 
 /** The parts of Go's reference time, longest first, so that `2006` is matched before `2`. */
-const layoutParts =
+const layoutPartPattern =
   /2006|January|Monday|MST|Z07:00|-07:00|-0700|Jan|Mon|01|02|03|04|05|06|15|PM|_2|1|2|3|4|5/g
 
 const padTwoDigits = (value: number): string => String(value).padStart(2, '0')
 
 /** Formats a time with Go's layout, in UTC. */
-function formatTime(time: Date, pattern: string): string {
-  const [hours, day, month] = [time.getUTCHours(), time.getUTCDate(), time.getUTCMonth()]
+function formatTime(time: Date, layout: string): string {
+  const hours = time.getUTCHours()
+  const day = time.getUTCDate()
+  const month = time.getUTCMonth()
   const parts: Readonly<Record<string, string>> = {
     '2006': String(time.getUTCFullYear()),
     '06': padTwoDigits(time.getUTCFullYear() % 100),
-    January: months[month] ?? '',
-    Jan: (months[month] ?? '').slice(0, 3),
+    January: monthNames[month] ?? '',
+    Jan: (monthNames[month] ?? '').slice(0, 3),
     '01': padTwoDigits(month + 1),
     '1': String(month + 1),
-    Monday: days[time.getUTCDay()] ?? '',
-    Mon: (days[time.getUTCDay()] ?? '').slice(0, 3),
+    Monday: weekdayNames[time.getUTCDay()] ?? '',
+    Mon: (weekdayNames[time.getUTCDay()] ?? '').slice(0, 3),
     '02': padTwoDigits(day),
     _2: String(day).padStart(2),
     '2': String(day),
@@ -50,7 +50,7 @@ function formatTime(time: Date, pattern: string): string {
     '-07:00': '+00:00',
     '-0700': '+0000',
   }
-  return pattern.replace(layoutParts, (part) => parts[part] ?? part)
+  return layout.replace(layoutPartPattern, (part) => parts[part] ?? part)
 }
 
 const millisecondsByObject = new WeakMap<GoObject, number>()
@@ -63,7 +63,7 @@ function createTimeObject(milliseconds: number): GoObject {
     type: 'time.Time',
     data: null,
     methods: {
-      Format: defineGoFunction(['string'], ([pattern]) => formatTime(time, pattern)),
+      Format: defineGoFunction(['string'], ([layout]) => formatTime(time, layout)),
       Unix: defineGoFunction([], () => seconds),
       Year: defineGoFunction([], () => new GoInt(time.getUTCFullYear(), 'int')),
       UTC: defineGoFunction([], () => object),
@@ -85,24 +85,28 @@ function toDate(value: GoValue, { nowMs }: TemplateEngineServices): Date {
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
 
+/** Matches `-1h30m` and `1.5s`. */
+const durationPattern = /^[-+]?(\d+(\.\d+)?(ms|s|m|h))+$/
+const durationPartPattern = /(?<count>\d+(?:\.\d+)?)(?<unit>ms|s|m|h)/g
+
 function addDuration(duration: string, value: GoValue, engine: TemplateEngineServices): GoObject {
   const start = toDate(value, engine).getTime()
   // An invalid duration leaves the time unchanged.
-  if (!/^[-+]?(\d+(\.\d+)?(ms|s|m|h))+$/.test(duration)) return createTimeObject(start)
-  const parts = Array.from(duration.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g))
-  const milliseconds = parts.reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (millisecondsPerUnit[unit] ?? 0),
-    0,
-  )
+  if (!durationPattern.test(duration)) return createTimeObject(start)
+  let milliseconds = 0
+  for (const match of duration.matchAll(durationPartPattern)) {
+    const { count, unit = '' } = match.groups ?? {}
+    milliseconds += Number(count) * (millisecondsPerUnit[unit] ?? 0)
+  }
   return createTimeObject(start + (duration.startsWith('-') ? -milliseconds : milliseconds))
 }
 
-const date = defineGoFunction(['string', 'any'], ([pattern, value], engine) =>
-  formatTime(toDate(value, engine), pattern),
+const date = defineGoFunction(['string', 'any'], ([layout, value], engine) =>
+  formatTime(toDate(value, engine), layout),
 )
-const dateInZone = defineGoFunction(['string', 'any', 'string'], ([pattern, value, zone], engine) => {
+const dateInZone = defineGoFunction(['string', 'any', 'string'], ([layout, value, zone], engine) => {
   if (zone !== 'UTC' && zone !== '') throw createUnsupportedError(`time zone ${zone}`)
-  return formatTime(toDate(value, engine), pattern)
+  return formatTime(toDate(value, engine), layout)
 })
 const dateModify = defineGoFunction(['string', 'any'], ([duration, value], engine) =>
   addDuration(duration, value, engine),

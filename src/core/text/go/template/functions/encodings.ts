@@ -1,45 +1,27 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import type { Json, JsonObject } from '../../../json.ts'
+import { isObject, type Json } from '../../../json.ts'
 import { encodeBase64Bytes, goStringToBytes, decodeBase64 } from '../../encodings.ts'
 import { sortGoKeys, toGoJsonString, marshalGoJson } from '../../print.ts'
 import { fromYaml } from '../../read-yaml.ts'
 import { HelmError } from '../../helm-error.ts'
 import { toYaml } from '../../to-yaml.ts'
-import {
-  defineGoFunction,
-  addMustPrefixedAliases,
-  type GoFunctionTable,
-  defineGoFunctionWithRestArgs,
-} from '../function.ts'
-import {
-  deepCopyGoValue,
-  isGoList,
-  isGoMap,
-  createGoError,
-  goValueToJson,
-  type GoValue,
-  GoInt,
-  type GoFunction,
-} from '../value.ts'
+import { defineGoFunction, addMustPrefixedAliases, type GoFunctionTable } from '../function.ts'
+import { deepCopyGoValue, isGoList, isGoMap, createGoError, goValueToJson, type GoValue } from '../value.ts'
 
-// Three groups of Helm's template functions: conversions (JSON, YAML, base64 and hashes), paths, and
-// stand-ins for random secrets.
+// Helm's template functions that convert to and from JSON, YAML and base64, or compute a hash.
 
 /** Go's indented JSON: 2 spaces, with empty lists and maps on one line. */
-function formatPrettyJson(value: Json, pad = ''): string {
+function formatPrettyJson(value: Json, indentation = ''): string {
   if (typeof value !== 'object' || value === null) return marshalGoJson(value)
-  const childPad = `${pad}  `
-  const isArray = Array.isArray(value)
-  const lines = isArray
-    ? (value as readonly Json[]).map((item) => childPad + formatPrettyJson(item, childPad))
-    : sortGoKeys(value as JsonObject).map(
-        (key) =>
-          `${childPad}${toGoJsonString(key)}: ${formatPrettyJson((value as JsonObject)[key] ?? null, childPad)}`,
-      )
-  const [open, close] = isArray ? ['[', ']'] : ['{', '}']
-  return lines.length === 0 ? `${open}${close}` : `${open}\n${lines.join(',\n')}\n${pad}${close}`
+  const childIndentation = `${indentation}  `
+  const formatChild = (child: Json): string => formatPrettyJson(child, childIndentation)
+  const formatLines = (lines: readonly string[]): string =>
+    lines.length === 0 ? '' : `\n${childIndentation}${lines.join(`,\n${childIndentation}`)}\n${indentation}`
+  if (!isObject(value)) return `[${formatLines(value.map(formatChild))}]`
+  const entries = sortGoKeys(value).map((key) => `${toGoJsonString(key)}: ${formatChild(value[key] ?? null)}`)
+  return `{${formatLines(entries)}}`
 }
 
 /**
@@ -93,7 +75,6 @@ function adler32(text: string): string {
   return String(b * 65536 + a)
 }
 
-/** Functions for other formats. */
 export const encodingFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
     toYaml: defineGoFunction(['any'], ([value]) => toYaml(goValueToJson(value))),
@@ -119,90 +100,3 @@ export const encodingFunctions: GoFunctionTable = addMustPrefixedAliases(
   },
   ['toYaml', 'toJson', 'toPrettyJson', 'toRawJson'],
 )
-
-/** Go's `path.Clean`: removes `.`, `..` and duplicate slashes. */
-function cleanPath(path: string): string {
-  const isAbsolute = path.startsWith('/')
-  const parts: string[] = []
-  for (const part of path.split('/')) {
-    if (part === '' || part === '.') continue
-    if (part !== '..') parts.push(part)
-    else if (parts.length > 0 && parts.at(-1) !== '..') parts.pop()
-    else if (!isAbsolute) parts.push(part)
-  }
-  const cleaned = (isAbsolute ? '/' : '') + parts.join('/')
-  return cleaned === '' ? '.' : cleaned
-}
-
-/** Go's `path.Base`: the last element. */
-function getBase(path: string): string {
-  if (path === '') return '.'
-  const parts = path.split('/').filter(Boolean)
-  return parts.at(-1) ?? '/'
-}
-
-const getDir = (path: string): string => cleanPath(path.slice(0, path.lastIndexOf('/') + 1))
-const getExtension = (path: string): string => /\.[^./]*$/.exec(path)?.[0] ?? ''
-
-const pathOperations: GoFunctionTable = {
-  Base: defineGoFunction(['string'], ([path]) => getBase(path)),
-  Dir: defineGoFunction(['string'], ([path]) => getDir(path)),
-  Clean: defineGoFunction(['string'], ([path]) => cleanPath(path)),
-  Ext: defineGoFunction(['string'], ([path]) => getExtension(path)),
-  IsAbs: defineGoFunction(['string'], ([path]) => path.startsWith('/')),
-}
-
-/**
- * Functions for slash-separated paths: `base`, and `osBase` for system paths, which use slashes here as well.
- */
-export const pathFunctions: GoFunctionTable = Object.fromEntries(
-  Object.entries(pathOperations).flatMap(([name, call]) => [
-    [name.charAt(0).toLowerCase() + name.slice(1), call],
-    [`os${name}`, call],
-  ]),
-)
-
-/**
- * Helm generates new random values in every run. Here they are constant, so that manifests can be compared
- * and nobody mistakes them for working secrets.
- */
-const defineRandomString = (alphabet: string): GoFunction =>
-  defineGoFunction(['int'], ([count], { budget }) => {
-    if (count < 0) throw createGoError('negative length')
-    budget.chargeForString(count)
-    return alphabet.repeat(Math.ceil(count / alphabet.length)).slice(0, count)
-  })
-
-/** The base64 text says "Made by Helm at installation". */
-const formatPlaceholderPem = (label: string): string =>
-  `-----BEGIN ${label}-----\nTWFkZSBieSBIZWxtIGF0IGluc3RhbGxhdGlvbg==\n-----END ${label}-----\n`
-
-const createPlaceholderCertificate = (): GoValue => ({
-  Cert: formatPlaceholderPem('CERTIFICATE'),
-  Key: formatPlaceholderPem('RSA PRIVATE KEY'),
-})
-const generateCertificate = defineGoFunctionWithRestArgs([], 'any', createPlaceholderCertificate)
-
-/** Random strings, keys and certificates: placeholders in the same format. */
-export const secretFunctions: GoFunctionTable = {
-  randAlphaNum: defineRandomString('generated0'),
-  randAlpha: defineRandomString('generated'),
-  randAscii: defineRandomString('generated'),
-  randNumeric: defineRandomString('1234567890'),
-  randBytes: defineRandomString('R2Vu'),
-  randInt: defineGoFunction(['int', 'int'], ([least]) => new GoInt(least, 'int')),
-  shuffle: defineGoFunction(['string'], ([text]) => text),
-  uuidv4: defineGoFunction([], () => '00000000-0000-4000-8000-000000000000'),
-  genPrivateKey: defineGoFunction(['string'], () => formatPlaceholderPem('PRIVATE KEY')),
-  genCA: generateCertificate,
-  genCAWithKey: generateCertificate,
-  genSelfSignedCert: generateCertificate,
-  genSelfSignedCertWithKey: generateCertificate,
-  genSignedCert: generateCertificate,
-  genSignedCertWithKey: generateCertificate,
-  buildCustomCert: defineGoFunction(['string', 'string'], () => createPlaceholderCertificate()),
-  derivePassword: defineGoFunctionWithRestArgs([], 'any', () => 'generated'),
-  bcrypt: defineGoFunction(['string'], () => '$2a$10$generated'),
-  htpasswd: defineGoFunction(['string', 'string'], ([user]) => `${user}:$2a$10$generated`),
-  getHostByName: defineGoFunction(['string'], () => ''),
-}

@@ -16,11 +16,17 @@ import {
   type GoFunction,
 } from '../value.ts'
 import { dateFunctions } from './dates.ts'
-import { encodingFunctions, pathFunctions, secretFunctions } from './encodings.ts'
-import { listFunctions, mapFunctions } from './maps.ts'
+import { encodingFunctions } from './encodings.ts'
+import { listFunctions } from './lists.ts'
+import { mapFunctions } from './maps.ts'
 import { numberFunctions } from './numbers.ts'
-import { patternFunctions } from './patterns.ts'
-import { stringFunctions, wordFunctions } from './strings.ts'
+import { pathFunctions } from './paths.ts'
+import { randomPlaceholderFunctions } from './random.ts'
+import { regexFunctions } from './patterns.ts'
+import { stringFunctions } from './strings.ts'
+import { caseAndWrapFunctions } from './text-layout.ts'
+import { semverFunctions } from './versions.ts'
+import { urlAndHtmlFunctions } from './web.ts'
 
 // Collects all functions that Helm's templates can call, and defines those for comparisons and logic.
 
@@ -31,10 +37,12 @@ function getBasicKind(value: GoValue): string {
 }
 
 function isEqual(a: GoValue, b: GoValue): boolean {
-  const [left, right] = [getBasicKind(a), getBasicKind(b)]
-  if (left === 'invalid' || right === 'invalid') return left === right
-  if (left !== right) throw createGoError('incompatible types for comparison')
-  if (left === 'other' && !(a instanceof GoObject)) throw createGoError(`non-comparable type ${getGoType(a)}`)
+  const kindOfA = getBasicKind(a)
+  const kindOfB = getBasicKind(b)
+  const isEitherNil = kindOfA === 'invalid' || kindOfB === 'invalid'
+  if (isEitherNil) return kindOfA === kindOfB
+  if (kindOfA !== kindOfB) throw createGoError('incompatible types for comparison')
+  if (isGoList(a) || isGoMap(a)) throw createGoError(`non-comparable type ${getGoType(a)}`)
   return a instanceof GoInt && b instanceof GoInt ? a.value === b.value : a === b
 }
 
@@ -45,30 +53,32 @@ function equalsAny(value: GoValue, others: readonly GoValue[]): boolean {
 
 /** Returns a negative number if `a` is less than `b`, 0 if they are equal, else a positive one. */
 function compareValues(a: GoValue, b: GoValue): number {
-  const [left, right] = [getBasicKind(a), getBasicKind(b)]
-  for (const kind of [left, right])
-    if (!['int', 'float64', 'string'].includes(kind)) throw createGoError('invalid type for comparison')
-  if (left !== right) throw createGoError('incompatible types for comparison')
+  const kindOfA = getBasicKind(a)
+  const kindOfB = getBasicKind(b)
+  const canBeOrdered = [kindOfA, kindOfB].every((kind) => ['int', 'float64', 'string'].includes(kind))
+  if (!canBeOrdered) throw createGoError('invalid type for comparison')
+  if (kindOfA !== kindOfB) throw createGoError('incompatible types for comparison')
   if (a instanceof GoInt && b instanceof GoInt) return Math.sign(Number(a.value - b.value))
   return typeof a === 'string' && typeof b === 'string' ? compareUtf8Bytes(a, b) : Number(a) - Number(b)
 }
 
-const defineComparison = (holds: (order: number) => boolean): GoFunction =>
-  defineGoFunction(['any', 'any'], ([a, b]) => holds(compareValues(a, b)))
+const defineComparison = (acceptsOrder: (order: number) => boolean): GoFunction =>
+  defineGoFunction(['any', 'any'], ([a, b]) => acceptsOrder(compareValues(a, b)))
 
+/** This only makes `and` and `or` known to the parser. The evaluator handles them itself, because they may skip arguments. */
 const andOrPlaceholder = defineGoFunctionWithRestArgs(['any'], 'any', ([first]) => first)
 
-/** Conditions, defaults and types. The engine evaluates `and` and `or`, because they may skip arguments. */
+/** The functions for conditions, defaults and types. */
 const logicFunctions: GoFunctionTable = {
   and: andOrPlaceholder,
   or: andOrPlaceholder,
   not: defineGoFunction(['any'], ([value]) => !isGoValueNonEmpty(value)),
   eq: defineGoFunctionWithRestArgs(['any'], 'any', ([first], others) => equalsAny(first, others)),
   ne: defineGoFunction(['any', 'any'], ([a, b]) => !isEqual(a, b)),
-  lt: defineComparison((sign) => sign < 0),
-  le: defineComparison((sign) => sign <= 0),
-  gt: defineComparison((sign) => sign > 0),
-  ge: defineComparison((sign) => sign >= 0),
+  lt: defineComparison((order) => order < 0),
+  le: defineComparison((order) => order <= 0),
+  gt: defineComparison((order) => order > 0),
+  ge: defineComparison((order) => order >= 0),
   default: defineGoFunctionWithRestArgs(['any'], 'any', ([fallback], [value]) =>
     isGoValueNonEmpty(value) ? value : fallback,
   ),
@@ -95,40 +105,64 @@ const logicFunctions: GoFunctionTable = {
 }
 
 const engineFunctions: GoFunctionTable = {
-  include: defineGoFunction(['string', 'any'], ([name, data], run) => run.include(name, data)),
-  tpl: defineGoFunction(['string', 'any'], ([text, data], run) => run.renderString(text, data)),
-  // There is no cluster to ask, so `lookup` finds nothing, as in `helm template`.
-  lookup: defineGoFunction(['string', 'string', 'string', 'string'], () => ({})),
+  include: defineGoFunction(['string', 'any'], ([name, data], engine) => engine.include(name, data)),
+  tpl: defineGoFunction(['string', 'any'], ([text, data], engine) => engine.renderString(text, data)),
 }
 
-/** Helm functions that are not supported here: templates may contain them, but not call them. */
-const unsupportedFunctions = Object.fromEntries(
-  `ago b32dec b32enc call decryptAES duration durationRound encryptAES fromToml hello htmlDateInZone js mustToDate toDate toToml
-  toYamlPretty`
-    .split(/\s+/)
-    .map((name) => [
-      name,
-      defineGoFunctionWithRestArgs([], 'any', () => {
-        throw createUnsupportedError(`function ${name}`)
-      }),
-    ]),
+/** There is no cluster or DNS server to ask, so these find nothing, as in `helm template`. */
+const networkFunctions: GoFunctionTable = {
+  lookup: defineGoFunction(['string', 'string', 'string', 'string'], () => ({})),
+  getHostByName: defineGoFunction(['string'], () => ''),
+}
+
+/** Templates may contain these functions of Helm, but a call fails. */
+const unsupportedFunctionNames = [
+  'ago',
+  'b32dec',
+  'b32enc',
+  'call',
+  'decryptAES',
+  'duration',
+  'durationRound',
+  'encryptAES',
+  'fromToml',
+  'hello',
+  'htmlDateInZone',
+  'js',
+  'mustToDate',
+  'toDate',
+  'toToml',
+  'toYamlPretty',
+]
+
+const unsupportedFunctions: GoFunctionTable = Object.fromEntries(
+  unsupportedFunctionNames.map((name) => [name, defineUnsupportedFunction(name)]),
 )
 
-/** All supported functions of Go, sprig and Helm, by name. */
-export const templateFunctions: ReadonlyMap<string, GoFunctionTable[string]> = new Map(
+function defineUnsupportedFunction(name: string): GoFunction {
+  return defineGoFunctionWithRestArgs([], 'any', () => {
+    throw createUnsupportedError(`function ${name}`)
+  })
+}
+
+/** All functions of Go, sprig and Helm that a template may contain, by name. */
+export const templateFunctions: ReadonlyMap<string, GoFunction> = new Map(
   [
     unsupportedFunctions,
-    engineFunctions,
+    caseAndWrapFunctions,
     dateFunctions,
     encodingFunctions,
+    engineFunctions,
     listFunctions,
     logicFunctions,
     mapFunctions,
+    networkFunctions,
     numberFunctions,
     pathFunctions,
-    patternFunctions,
-    secretFunctions,
+    randomPlaceholderFunctions,
+    regexFunctions,
+    semverFunctions,
     stringFunctions,
-    wordFunctions,
-  ].flatMap((family) => Object.entries(family)),
+    urlAndHtmlFunctions,
+  ].flatMap((table) => Object.entries(table)),
 )

@@ -8,17 +8,23 @@ import {
   type GoValue,
 } from '../value.ts'
 
-// The arithmetic functions of Helm's templates, which come from the Go library sprig. It computes with floats
-// as exact decimals, so 0.1 plus 0.2 is 0.3.
+// The arithmetic functions of Helm's templates, which come from the Go library sprig. Its functions for floats, such as `addf`, convert their arguments to exact decimal numbers first, so that 0.1 plus 0.2 is 0.3.
 
-/** A decimal number: `digits` / 10 ** `places`. */
+/** A decimal number: 1.25 has the digits 125 and 2 places. */
 interface Decimal {
   readonly digits: bigint
   readonly places: number
 }
 
+/** A quotient is rounded to this many decimal places. */
+const quotientPlaces = 16
+const maxListLength = 10_000
+
+/** Matches `1`, `-.5` and `1.5e3`. */
+const floatPattern = /^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$/
+
 /** Returns the shortest decimal that represents the float, like Go's decimal library. */
-function toDecimal(value: number): Decimal {
+function floatToDecimal(value: number): Decimal {
   const [mantissa = '0', exponent = '0'] = String(value).split('e')
   const [integerPart = '0', fraction = ''] = mantissa.split('.')
   const places = fraction.length - Number(exponent)
@@ -26,95 +32,121 @@ function toDecimal(value: number): Decimal {
   return places < 0 ? { digits: digits * 10n ** BigInt(-places), places: 0 } : { digits, places }
 }
 
-const toNumber = ({ digits, places }: Decimal): number => Number(`${digits}e-${places}`)
+const decimalToFloat = ({ digits, places }: Decimal): number => Number(`${digits}e-${places}`)
 
-/** Returns the digits of two decimals, scaled to the same number of places. */
-function alignDecimals(a: Decimal, b: Decimal): readonly [a: bigint, b: bigint, places: number] {
-  const places = Math.max(a.places, b.places)
-  return [a.digits * 10n ** BigInt(places - a.places), b.digits * 10n ** BigInt(places - b.places), places]
+/** Converts two floats to decimals with the same number of places: 1.5 and 0.25 yield the digits 150 and 25. */
+function alignDecimals(a: number, b: number): { digitsOfA: bigint; digitsOfB: bigint; places: number } {
+  const decimalA = floatToDecimal(a)
+  const decimalB = floatToDecimal(b)
+  const places = Math.max(decimalA.places, decimalB.places)
+  const scaleDigits = (decimal: Decimal): bigint => decimal.digits * 10n ** BigInt(places - decimal.places)
+  return { digitsOfA: scaleDigits(decimalA), digitsOfB: scaleDigits(decimalB), places }
 }
 
-/** Decimal places of a quotient. */
-const quotientPlaces = 16
-
-function divide(a: number, b: number): number {
-  const [dividend, divisorDigits] = alignDecimals(toDecimal(a), toDecimal(b))
-  if (divisorDigits === 0n) throw createGoError('decimal division by 0')
-  // Compute one more place, and round it half away from zero.
-  const scaled = dividend * 10n ** BigInt(quotientPlaces + 1)
-  const tenfold = scaled / divisorDigits
-  return toNumber({ digits: (tenfold + (tenfold < 0n ? -5n : 5n)) / 10n, places: quotientPlaces })
+function addAsDecimals(a: number, b: number): number {
+  const { digitsOfA, digitsOfB, places } = alignDecimals(a, b)
+  return decimalToFloat({ digits: digitsOfA + digitsOfB, places })
 }
 
-function add(a: number, b: number): number {
-  const [left, right, places] = alignDecimals(toDecimal(a), toDecimal(b))
-  return toNumber({ digits: left + right, places })
+const subtractAsDecimals = (a: number, b: number): number => addAsDecimals(a, -b)
+
+function multiplyAsDecimals(a: number, b: number): number {
+  const decimalA = floatToDecimal(a)
+  const decimalB = floatToDecimal(b)
+  return decimalToFloat({
+    digits: decimalA.digits * decimalB.digits,
+    places: decimalA.places + decimalB.places,
+  })
 }
 
-const subtract = (a: number, b: number): number => add(a, -b)
-
-function multiply(a: number, b: number): number {
-  const [left, right] = [toDecimal(a), toDecimal(b)]
-  return toNumber({ digits: left.digits * right.digits, places: left.places + right.places })
+function divideAsDecimals(a: number, b: number): number {
+  const { digitsOfA: dividend, digitsOfB: divisor } = alignDecimals(a, b)
+  if (divisor === 0n) throw createGoError('decimal division by 0')
+  // One extra place is computed, and then rounded half away from zero.
+  const digitsWithExtraPlace = (dividend * 10n ** BigInt(quotientPlaces + 1)) / divisor
+  const signedHalf = digitsWithExtraPlace < 0n ? -5n : 5n
+  return decimalToFloat({ digits: (digitsWithExtraPlace + signedHalf) / 10n, places: quotientPlaces })
 }
 
 const createInt64 = (value: bigint): GoInt => new GoInt(value, 'int64')
 
 function requireDivisor(value: GoValue): bigint {
-  const number = toInt64(value)
-  if (number === 0n) throw createGoError('integer divide by zero')
-  return number
+  const divisor = toInt64(value)
+  if (divisor === 0n) throw createGoError('integer divide by zero')
+  return divisor
 }
 
-const maxListLength = 10_000
-
-/**
- * Lists the numbers from `start` to `stop`, which is not included. The list is empty if the step leads away
- * from it.
- */
+/** Lists the numbers from `start` to `stop`, which is not included. The list is empty if the step leads away from it. */
 function listRange(start: number, stop: number, step: number): readonly number[] {
-  if (stop < start ? step >= 0 : step <= 0) return []
-  if (Math.abs(stop - start) / Math.abs(step) > maxListLength)
+  const direction = Math.sign(stop - start)
+  const leadsTowardsStop = step * direction > 0
+  if (!leadsTowardsStop) return []
+  if ((stop - start) / step > maxListLength)
     throw createUnsupportedError(`lists of more than ${maxListLength} numbers`)
-  const list: number[] = []
-  for (let i = start; stop < start ? i > stop : i < stop; i += step) list.push(i)
-  return list
+  const numbers: number[] = []
+  const isBeforeStop = (number: number): boolean => (stop - number) * direction > 0
+  for (let number = start; isBeforeStop(number); number += step) numbers.push(number)
+  return numbers
 }
 
-const createIntList = (numbers: readonly number[]): GoValue =>
-  registerGoTypeName(
-    '[]int',
-    numbers.map((number) => new GoInt(number, 'int')),
-  )
-
-/** Ports sprig's `seq`, whose arguments are `stop`, `start stop` or `start step stop`. */
-function seq(bounds: readonly number[]): string {
-  if (bounds.length === 0 || bounds.length > 3) return ''
-  const [first = 1, second = first, third = 0] = bounds
-  const start = bounds.length === 1 ? 1 : first
-  const stop = bounds.length === 3 ? third : second
-  const direction = stop < start ? -1 : 1
-  const step = bounds.length === 3 ? second : direction
-  return step * direction > 0 ? listRange(start, stop + direction, step).join(' ') : ''
+function createIntList(numbers: readonly number[]): GoValue {
+  const integers = numbers.map((number) => new GoInt(number, 'int'))
+  return registerGoTypeName('[]int', integers)
 }
 
+/** Ports sprig's `seq`, which includes its last number: `seq 0 2 4` yields `0 2 4`. */
+function formatSequence(args: readonly number[]): string {
+  const sequence = readSequenceArguments(args)
+  if (!sequence) return ''
+  const direction = sequence.last < sequence.first ? -1 : 1
+  const { first, last, step = direction } = sequence
+  const leadsTowardsLast = step * direction > 0
+  return leadsTowardsLast ? listRange(first, last + direction, step).join(' ') : ''
+}
+
+/** The arguments of `seq` are `last`, `first last` or `first step last`. Returns null for any other count. */
+function readSequenceArguments(
+  args: readonly number[],
+): { first: number; last: number; step?: number } | null {
+  const last = args.at(-1)
+  if (last === undefined || args.length > 3) return null
+  const [first = 1, step] = args.slice(0, -1)
+  return step === undefined ? { first, last } : { first, last, step }
+}
+
+/** sprig's conversion to a float; anything that is not a number is 0. */
 function toFloat(value: GoValue): number {
   if (value instanceof GoInt) return Number(value.value)
   if (typeof value === 'number' || typeof value === 'boolean') return Number(value)
   if (typeof value !== 'string') return 0
-  return /^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$/.test(value) ? Number(value) : 0
+  return floatPattern.test(value) ? Number(value) : 0
 }
 
-function round(value: GoValue, places: number): number {
+/** Returns 0 for a text that is not an integer of up to 18 digits. */
+function parseDecimalInteger(text: string): bigint {
+  return /^[-+]?[0-9]{1,18}$/.test(text) ? BigInt(text.replace('+', '')) : 0n
+}
+
+/** Reads the digits of a number as octal: the file mode 755 becomes 493. Returns 0 if they are not octal. */
+function readDigitsAsOctal(value: GoValue): bigint {
+  const digits = String(toInt64(value))
+  return /^[0-7]{1,20}$/.test(digits) ? BigInt(`0o${digits}`) : 0n
+}
+
+function roundToPlaces(value: GoValue, places: number): number {
   const scale = 10 ** places
-  const scaled = scale * toFloat(value)
-  return (scaled - Math.trunc(scaled) >= 0.5 ? Math.ceil(scaled) : Math.floor(scaled)) / scale
+  const scaledValue = scale * toFloat(value)
+  const shouldRoundUp = scaledValue - Math.trunc(scaledValue) >= 0.5
+  return (shouldRoundUp ? Math.ceil(scaledValue) : Math.floor(scaledValue)) / scale
 }
 
-const pickExtreme = (values: readonly GoValue[], wins: (a: bigint, b: bigint) => boolean): GoInt =>
-  createInt64(values.map(toInt64).reduce((best, value) => (wins(value, best) ? value : best)))
-const max = defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
-  pickExtreme([...first, ...rest], (a, b) => a > b),
+function pickBestInteger(values: readonly GoValue[], isBetter: (a: bigint, b: bigint) => boolean): GoInt {
+  const integers = values.map(toInt64)
+  return createInt64(integers.reduce((best, integer) => (isBetter(integer, best) ? integer : best)))
+}
+
+const max = defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
+  pickBestInteger([first, ...rest], (a, b) => a > b),
 )
 
 /** sprig's arithmetic: 64-bit integers for any input, and decimals for names that end with `f`. */
@@ -122,14 +154,8 @@ export const numberFunctions: GoFunctionTable = {
   int: defineGoFunction(['any'], ([value]) => new GoInt(toInt64(value), 'int')),
   int64: defineGoFunction(['any'], ([value]) => createInt64(toInt64(value))),
   float64: defineGoFunction(['any'], ([value]) => toFloat(value)),
-  atoi: defineGoFunction(
-    ['string'],
-    ([text]) => new GoInt(/^[-+]?[0-9]{1,18}$/.test(text) ? BigInt(text.replace('+', '')) : 0n, 'int'),
-  ),
-  // Reads the digits as an octal number, such as the file mode `755`.
-  toDecimal: defineGoFunction(['any'], ([value]) =>
-    createInt64(/^[0-7]{1,20}$/.test(String(toInt64(value))) ? BigInt(`0o${toInt64(value)}`) : 0n),
-  ),
+  atoi: defineGoFunction(['string'], ([text]) => new GoInt(parseDecimalInteger(text), 'int')),
+  toDecimal: defineGoFunction(['any'], ([value]) => createInt64(readDigitsAsOctal(value))),
   add: defineGoFunctionWithRestArgs([], 'any', (_, values) =>
     createInt64(values.reduce<bigint>((sum, value) => sum + toInt64(value), 0n)),
   ),
@@ -142,32 +168,34 @@ export const numberFunctions: GoFunctionTable = {
   ),
   div: defineGoFunction(['any', 'any'], ([a, b]) => createInt64(toInt64(a) / requireDivisor(b))),
   mod: defineGoFunction(['any', 'any'], ([a, b]) => createInt64(toInt64(a) % requireDivisor(b))),
-  add1f: defineGoFunction(['any'], ([value]) => add(toFloat(value), 1)),
-  addf: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.map(toFloat).reduce(add, 0)),
+  add1f: defineGoFunction(['any'], ([value]) => addAsDecimals(toFloat(value), 1)),
+  addf: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.map(toFloat).reduce(addAsDecimals, 0)),
   subf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
-    rest.map(toFloat).reduce(subtract, toFloat(first)),
+    rest.map(toFloat).reduce(subtractAsDecimals, toFloat(first)),
   ),
   mulf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
-    rest.map(toFloat).reduce(multiply, toFloat(first)),
+    rest.map(toFloat).reduce(multiplyAsDecimals, toFloat(first)),
   ),
   divf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
-    rest.map(toFloat).reduce(divide, toFloat(first)),
+    rest.map(toFloat).reduce(divideAsDecimals, toFloat(first)),
   ),
   max,
   biggest: max,
-  min: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
-    pickExtreme([...first, ...rest], (a, b) => a < b),
+  min: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
+    pickBestInteger([first, ...rest], (a, b) => a < b),
   ),
-  maxf: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
-    Math.max(...[...first, ...rest].map(toFloat)),
+  maxf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
+    Math.max(toFloat(first), ...rest.map(toFloat)),
   ),
-  minf: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
-    Math.min(...[...first, ...rest].map(toFloat)),
+  minf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
+    Math.min(toFloat(first), ...rest.map(toFloat)),
   ),
   floor: defineGoFunction(['any'], ([value]) => Math.floor(toFloat(value))),
   ceil: defineGoFunction(['any'], ([value]) => Math.ceil(toFloat(value))),
-  round: defineGoFunction(['any', 'int'], ([value, places]) => round(value, places)),
+  round: defineGoFunction(['any', 'int'], ([value, places]) => roundToPlaces(value, places)),
   until: defineGoFunction(['int'], ([count]) => createIntList(listRange(0, count, count < 0 ? -1 : 1))),
-  untilStep: defineGoFunction(['int', 'int', 'int'], (args) => createIntList(listRange(...args))),
-  seq: defineGoFunctionWithRestArgs([], 'int', (_, bounds) => seq(bounds)),
+  untilStep: defineGoFunction(['int', 'int', 'int'], ([start, stop, step]) =>
+    createIntList(listRange(start, stop, step)),
+  ),
+  seq: defineGoFunctionWithRestArgs([], 'int', (_, args) => formatSequence(args)),
 }

@@ -1,101 +1,60 @@
 import { quoteMeta, Regex } from '../../regex/regex.ts'
-import {
-  compareVersions,
-  parseVersion,
-  satisfiesVersionRange,
-  formatSemanticVersion,
-  type SemanticVersion,
-} from '../../semver.ts'
 import { defineGoFunction, addMustPrefixedAliases, type GoFunctionTable } from '../function.ts'
-import {
-  GoInt,
-  GoObject,
-  nilList,
-  createGoError,
-  type GoValue,
-  type TemplateEngineServices,
-  type GoFunction,
-} from '../value.ts'
+import { nilList, type GoValue, type TemplateEngineServices } from '../value.ts'
 import { createGoStringList } from './strings.ts'
 
-// The functions of Helm's templates for regular expressions and semantic versions.
+// The functions of Helm's templates for regular expressions, which come from the Go library sprig. Some return `nilList`, an empty list that is null in JSON, where Go returns a nil slice.
 
-const createRegex = (source: string, { budget }: TemplateEngineServices): Regex =>
-  new Regex(source, (steps) => budget.chargeSteps(steps))
+/** sprig offers these a second time, under names such as `mustRegexMatch`. */
+const namesWithMustAlias = [
+  'regexMatch',
+  'regexFind',
+  'regexFindAll',
+  'regexReplaceAll',
+  'regexReplaceAllLiteral',
+  'regexSplit',
+]
 
-function findAll(source: string, text: string, maxCount: number, engine: TemplateEngineServices): GoValue {
-  const matches = createRegex(source, engine).all(text, maxCount)
-  // `nilList` is Go's empty list that is null in JSON.
-  return matches.length === 0
-    ? nilList
-    : createGoStringList(matches.map(([start, end]) => text.slice(start, end)))
-}
-
-const versionByObject = new WeakMap<GoObject, SemanticVersion>()
-
-const defineConstant = (value: GoValue): GoFunction => defineGoFunction([], () => value)
-
-/** Creates a version for templates, with the methods that are useful there. */
-function createVersionObject(text: string): GoObject {
-  const version = parseVersion(text)
-  const { major, minor, patch, pre, build, original } = version
-  const defineComparison = (interpret: (order: number) => GoValue) =>
-    defineGoFunction(['any'], ([other]) => {
-      const otherVersion = other instanceof GoObject ? versionByObject.get(other) : undefined
-      if (!otherVersion) throw createGoError('wrong type for value; expected *semver.Version')
-      return interpret(compareVersions(version, otherVersion))
-    })
-  const object = new GoObject({
-    type: '*semver.Version',
-    data: null,
-    methods: {
-      Major: defineConstant(new GoInt(major, 'int64')),
-      Minor: defineConstant(new GoInt(minor, 'int64')),
-      Patch: defineConstant(new GoInt(patch, 'int64')),
-      Prerelease: defineConstant(pre),
-      Metadata: defineConstant(build),
-      Original: defineConstant(original),
-      String: defineConstant(formatSemanticVersion(version)),
-      Compare: defineComparison((sign) => new GoInt(Math.sign(sign), 'int')),
-      Equal: defineComparison((sign) => sign === 0),
-      LessThan: defineComparison((sign) => sign < 0),
-      GreaterThan: defineComparison((sign) => sign > 0),
-    },
-    printedText: formatSemanticVersion(version),
-  })
-  versionByObject.set(object, version)
-  return object
-}
-
-/** Regular expressions and versions. */
-export const patternFunctions: GoFunctionTable = addMustPrefixedAliases(
+export const regexFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
-    regexMatch: defineGoFunction(['string', 'string'], ([source, text], engine) =>
-      createRegex(source, engine).matches(text),
+    regexMatch: defineGoFunction(['string', 'string'], ([pattern, text], engine) =>
+      createRegex(pattern, engine).matches(text),
     ),
-    regexFind: defineGoFunction(['string', 'string'], ([source, text], engine) => {
-      const [match] = createRegex(source, engine).all(text, 1)
-      if (!match) return ''
-      const [start, end] = match
-      return text.slice(start, end)
-    }),
-    regexFindAll: defineGoFunction(['string', 'string', 'int'], (args, engine) => findAll(...args, engine)),
-    regexReplaceAll: defineGoFunction(['string', 'string', 'string'], ([source, text, replacement], engine) =>
-      createRegex(source, engine).replace(text, replacement, /* isLiteral */ false),
+    regexFind: defineGoFunction(['string', 'string'], ([pattern, text], engine) =>
+      findFirstText(createRegex(pattern, engine), text),
+    ),
+    regexFindAll: defineGoFunction(['string', 'string', 'int'], ([pattern, text, maxCount], engine) =>
+      findAllTexts(createRegex(pattern, engine), text, maxCount),
+    ),
+    regexReplaceAll: defineGoFunction(
+      ['string', 'string', 'string'],
+      ([pattern, text, replacement], engine) => createRegex(pattern, engine).replaceAll(text, replacement),
     ),
     regexReplaceAllLiteral: defineGoFunction(
       ['string', 'string', 'string'],
-      ([source, text, replacement], engine) =>
-        createRegex(source, engine).replace(text, replacement, /* isLiteral */ true),
+      ([pattern, text, replacement], engine) =>
+        createRegex(pattern, engine).replaceAllLiterally(text, replacement),
     ),
-    regexSplit: defineGoFunction(['string', 'string', 'int'], ([source, text, maxCount], engine) =>
-      maxCount === 0 ? nilList : createGoStringList(createRegex(source, engine).split(text, maxCount)),
+    regexSplit: defineGoFunction(['string', 'string', 'int'], ([pattern, text, maxCount], engine) =>
+      maxCount === 0 ? nilList : createGoStringList(createRegex(pattern, engine).split(text, maxCount)),
     ),
     regexQuoteMeta: defineGoFunction(['string'], ([text]) => quoteMeta(text)),
-    semver: defineGoFunction(['string'], ([text]) => createVersionObject(text)),
-    semverCompare: defineGoFunction(['string', 'string'], ([constraint, text]) =>
-      satisfiesVersionRange(constraint, parseVersion(text)),
-    ),
   },
-  'regexMatch regexFind regexFindAll regexReplaceAll regexReplaceAllLiteral regexSplit'.split(' '),
+  namesWithMustAlias,
 )
+
+/** Creates a regular expression whose searches count towards the template's work limit. */
+function createRegex(pattern: string, { budget }: TemplateEngineServices): Regex {
+  return new Regex(pattern, (steps) => budget.chargeSteps(steps))
+}
+
+function findFirstText(regex: Regex, text: string): string {
+  const [match] = regex.findMatches(text, 1)
+  return match ? text.slice(match.start, match.end) : ''
+}
+
+/** A negative `maxCount` means no limit. */
+function findAllTexts(regex: Regex, text: string, maxCount: number): GoValue {
+  const matchedTexts = regex.findMatches(text, maxCount).map(({ start, end }) => text.slice(start, end))
+  return matchedTexts.length === 0 ? nilList : createGoStringList(matchedTexts)
+}

@@ -1,5 +1,4 @@
-import { hexToBytes } from '@noble/hashes/utils.js'
-import { decodeUtf8, encodeUtf8, bytesToGoString } from '../../encodings.ts'
+import { decodeUtf8, encodeUtf8 } from '../../encodings.ts'
 import { truncateBytes } from '../../print.ts'
 import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import { quoteGoString, sprint, sprintf } from '../printf.ts'
@@ -13,9 +12,7 @@ import {
   isGoMap,
   createGoError,
   getGoType,
-  getMapEntryOrUndefined,
-  type GoMap,
-  type TemplateEngineServices,
+  type FunctionBudget,
   createGoMap,
 } from '../value.ts'
 
@@ -35,28 +32,24 @@ export function toStringList(value: GoValue): string[] {
   return value === undefined || value === null ? [] : [formatGoValue(value)]
 }
 
-function repeatText(text: string, count: number, budget: TemplateEngineServices['budget']): string {
+function repeatText(text: string, count: number, budget: FunctionBudget): string {
   if (count < 0) throw createGoError('negative Repeat count')
   budget.chargeForString(text.length * count)
   return text.repeat(count)
 }
 
-function joinParts(
-  parts: readonly string[],
-  separator: string,
-  budget: TemplateEngineServices['budget'],
-): string {
+function joinParts(parts: readonly string[], separator: string, budget: FunctionBudget): string {
   budget.chargeForString(parts.reduce((sum, part) => sum + part.length + separator.length, 0))
   return parts.join(separator)
 }
 
-function indent(width: number, text: string, budget: TemplateEngineServices['budget']): string {
+function indentLines(width: number, text: string, budget: FunctionBudget): string {
   const pad = repeatText(' ', width, budget)
   return pad + joinParts(text.split('\n'), `\n${pad}`, budget)
 }
 
 /** In Go, an empty string matches before every character and at the end. */
-function replace(from: string, to: string, text: string, budget: TemplateEngineServices['budget']): string {
+function replaceText(from: string, to: string, text: string, budget: FunctionBudget): string {
   return joinParts(from === '' ? ['', ...Array.from(text), ''] : text.split(from), to, budget)
 }
 
@@ -81,26 +74,42 @@ function trimSpace(text: string): string {
   return text.slice(start, end)
 }
 
-/** Numbered parts, as in the result of `split`. */
-const toNumberedMap = (parts: readonly string[]): GoValue =>
-  registerGoTypeName('map[string]string', createGoMap(parts.map((part, i) => [`_${i}`, part])))
+/** Converts `['a', 'b']` to `{ _0: 'a', _1: 'b' }`, which is what sprig's `split` returns. */
+function toNumberedMap(parts: readonly string[]): GoValue {
+  const partsByKey = createGoMap(parts.map((part, index) => [`_${index}`, part]))
+  return registerGoTypeName('map[string]string', partsByKey)
+}
 
 /** With an empty separator, Go splits between all characters. */
 const splitText = (separator: string, text: string): string[] =>
   separator === '' ? Array.from(text) : text.split(separator)
 
-function splitLimited(separator: string, count: number, text: string): readonly string[] {
+/**
+ * Returns at most `maxCount` parts, of which the last has the rest of the text. A negative count means no
+ * limit.
+ */
+function splitLimited(separator: string, maxCount: number, text: string): readonly string[] {
   const parts = splitText(separator, text)
-  if (count < 0 || parts.length <= count) return parts
-  return count === 0 ? [] : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)]
+  if (maxCount < 0 || parts.length <= maxCount) return parts
+  if (maxCount === 0) return []
+  const lastIndex = maxCount - 1
+  return [...parts.slice(0, lastIndex), parts.slice(lastIndex).join(separator)]
 }
 
+/**
+ * Ports sprig's `substr`, which counts bytes. An end outside of the text means "to the end", unless the start
+ * is negative.
+ */
 function substring(start: number, end: number, text: string): string {
   const bytes = encodeUtf8(text)
-  const from = start < 0 ? 0 : start
-  const to = start >= 0 && (end < 0 || end > bytes.length) ? bytes.length : end
-  if (from > to || to > bytes.length) throw createGoError('slice bounds out of range')
-  return decodeUtf8(bytes.subarray(from, to))
+  const isEndOutside = end < 0 || end > bytes.length
+  if (start < 0) {
+    if (isEndOutside) throw createGoError('slice bounds out of range')
+    return decodeUtf8(bytes.subarray(0, end))
+  }
+  const effectiveEnd = isEndOutside ? bytes.length : end
+  if (start > effectiveEnd) throw createGoError('slice bounds out of range')
+  return decodeUtf8(bytes.subarray(start, effectiveEnd))
 }
 
 /** Go converts characters one by one, without JavaScript's special cases (such as `ß` to `SS`). */
@@ -161,15 +170,22 @@ export const stringFunctions: GoFunctionTable = {
     text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text,
   ),
   trunc: defineGoFunction(['int', 'string'], ([count, text]) => truncateBytes(count, text)),
-  substr: defineGoFunction(['int', 'int', 'string'], (args) => substring(...args)),
-  replace: defineGoFunction(['string', 'string', 'string'], (args, { budget }) => replace(...args, budget)),
+  substr: defineGoFunction(['int', 'int', 'string'], ([start, end, text]) => substring(start, end, text)),
+  replace: defineGoFunction(['string', 'string', 'string'], ([from, to, text], { budget }) =>
+    replaceText(from, to, text, budget),
+  ),
   repeat: defineGoFunction(['int', 'string'], ([count, text], { budget }) => repeatText(text, count, budget)),
   nospace: defineGoFunction(['string'], ([text]) => text.replaceAll(whiteSpacePattern, '')),
   contains: defineGoFunction(['string', 'string'], ([part, text]) => text.includes(part)),
   hasPrefix: defineGoFunction(['string', 'string'], ([prefix, text]) => text.startsWith(prefix)),
   hasSuffix: defineGoFunction(['string', 'string'], ([suffix, text]) => text.endsWith(suffix)),
-  indent: defineGoFunction(['int', 'string'], (args, { budget }) => indent(...args, budget)),
-  nindent: defineGoFunction(['int', 'string'], (args, { budget }) => `\n${indent(...args, budget)}`),
+  indent: defineGoFunction(['int', 'string'], ([width, text], { budget }) =>
+    indentLines(width, text, budget),
+  ),
+  nindent: defineGoFunction(
+    ['int', 'string'],
+    ([width, text], { budget }) => `\n${indentLines(width, text, budget)}`,
+  ),
   cat: defineGoFunctionWithRestArgs([], 'any', (_, values) => dropNulls(values).map(formatGoValue).join(' ')),
   plural: defineGoFunction(['string', 'string', 'int'], ([singular, plural, count]) =>
     count === 1 ? singular : plural,
@@ -183,143 +199,8 @@ export const stringFunctions: GoFunctionTable = {
   splitList: defineGoFunction(['string', 'string'], ([separator, text]) =>
     createGoStringList(splitText(separator, text)),
   ),
-  splitn: defineGoFunction(['string', 'int', 'string'], (args) => toNumberedMap(splitLimited(...args))),
+  splitn: defineGoFunction(['string', 'int', 'string'], ([separator, maxCount, text]) =>
+    toNumberedMap(splitLimited(separator, maxCount, text)),
+  ),
   len: defineGoFunction(['any'], ([value]) => new GoInt(getLength(value), 'int')),
-}
-
-const capitalise = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1)
-
-/** Converts `some_words` to `SomeWords`. */
-const toPascalCase = (text: string): string =>
-  text
-    .split(/[-_\s]+/)
-    .map(capitalise)
-    .join('')
-
-/** Converts `HTTPServer2xx` to `http_server_2xx`. */
-const joinWords = (text: string, connector: string): string =>
-  text
-    .replace(/([\p{Ll}\p{Nd}])(\p{Lu})/gu, '$1 $2')
-    .replace(/(\p{Lu})(\p{Lu}\p{Ll})/gu, '$1 $2')
-    .replace(/(\p{L})(\p{Nd}+\p{Ll})/gu, '$1 $2')
-    .toLowerCase()
-    .replace(/[-_\s]+/g, connector)
-
-const swapCase = (text: string): string =>
-  Array.from(text, (letter) =>
-    letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase(),
-  ).join('')
-
-/**
- * Shows `width` characters from `start`, including the dots. It needs room for one character besides `...` at
- * one end (4) or both (7).
- */
-function abbreviate(start: number, width: number, text: string): string {
-  if (width < 4 || (start > 0 && width < 7) || text.length <= width) return text
-  const from = Math.min(start, text.length - (width - 3))
-  if (from <= 4) return `${text.slice(0, width - 3)}...`
-  return `...${from + width - 3 < text.length ? abbreviate(0, width - 3, text.slice(from)) : text.slice(3 - width)}`
-}
-
-/**
- * Breaks lines of more than `width` characters at spaces; longer words are only broken with `breaksWords`.
- */
-function wrapText(text: string, width: number, lineEnd: string, breaksWords: boolean): string {
-  const lines: string[] = []
-  let rest = text
-  while (rest.length > width) {
-    if (rest.startsWith(' ')) {
-      rest = rest.slice(1)
-      continue
-    }
-    const space = rest.lastIndexOf(' ', width)
-    let end = space
-    if (space < 0) end = breaksWords ? width : rest.indexOf(' ', width)
-    if (end < 0) break
-    lines.push(rest.slice(0, end))
-    rest = rest.slice(space < 0 && breaksWords ? end : end + 1)
-  }
-  return [...lines, rest].join(lineEnd)
-}
-
-const htmlEntities: Readonly<Record<string, string>> = {
-  '"': '&#34;',
-  "'": '&#39;',
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '\u0000': '\ufffd',
-}
-
-/** Go's `QueryEscape`. */
-const escapeQuery = (text: string): string =>
-  encodeURIComponent(text)
-    .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
-    .replaceAll('%20', '+')
-
-/** Captures the parts of `scheme://userinfo@host/path?query#fragment`. */
-const urlPattern =
-  /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s
-
-/** Unlike `decodeURIComponent`, Go accepts bytes that are not UTF-8, such as `%ff`. */
-function unescapeUrl(text: string): string {
-  const [invalid] = /%(?![\da-f]{2}).{0,2}/i.exec(text) ?? []
-  if (invalid) throw createGoError(`unable to parse url: invalid URL escape ${quoteGoString(invalid)}`)
-  return text.replaceAll(/(?:%..)+/g, (escapes) => bytesToGoString(hexToBytes(escapes.replaceAll('%', ''))))
-}
-
-function parseUrl(text: string): GoValue {
-  const match = urlPattern.exec(text)
-  if (!match) throw createGoError('unable to parse url')
-  const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = match
-  const isOpaque = scheme !== '' && host === '' && path !== '' && !path.startsWith('/')
-  return {
-    scheme: scheme.toLowerCase(),
-    host,
-    hostname: host.replace(/:\d*$/, '').replace(/^\[|\]$/g, ''),
-    path: isOpaque ? '' : unescapeUrl(path),
-    query,
-    opaque: isOpaque ? path : '',
-    fragment: unescapeUrl(fragment),
-    userinfo,
-  }
-}
-
-function joinUrl(parts: GoMap): string {
-  const getPart = (name: string): string => {
-    const value = getMapEntryOrUndefined(parts, name) ?? ''
-    if (typeof value !== 'string') throw createGoError(`unable to parse ${name} key`)
-    return value
-  }
-  const [scheme, user, host, path] = ['scheme', 'userinfo', 'host', 'path'].map(getPart)
-  const userPrefix = user ? `${user}@` : ''
-  const authority = host || user ? `//${userPrefix}${host}` : ''
-  const location = getPart('opaque') || authority + encodeURI(path ?? '')
-  const [query, fragment] = ['query', 'fragment'].map(getPart)
-  return (
-    (scheme ? `${scheme}:` : '') + location + (query ? `?${query}` : '') + (fragment ? `#${fragment}` : '')
-  )
-}
-
-/** Functions for naming styles and for web text. */
-export const wordFunctions: GoFunctionTable = {
-  camelcase: defineGoFunction(['string'], ([text]) => toPascalCase(text)),
-  snakecase: defineGoFunction(['string'], ([text]) => joinWords(text, '_')),
-  kebabcase: defineGoFunction(['string'], ([text]) => joinWords(text, '-')),
-  swapcase: defineGoFunction(['string'], ([text]) => swapCase(text)),
-  initials: defineGoFunction(['string'], ([text]) =>
-    Array.from(text.matchAll(/(?:^|\s)(\S)/g), ([, initial]) => initial).join(''),
-  ),
-  abbrev: defineGoFunction(['int', 'string'], ([width, text]) => abbreviate(0, width, text)),
-  abbrevboth: defineGoFunction(['int', 'int', 'string'], (args) => abbreviate(...args)),
-  wrap: defineGoFunction(['int', 'string'], ([width, text]) => wrapText(text, width, '\n', false)),
-  wrapWith: defineGoFunction(['int', 'string', 'string'], ([width, end, text]) =>
-    wrapText(text, width, end, true),
-  ),
-  html: defineGoFunction(['string'], ([text]) =>
-    text.replace(/["'&<>\0]/g, (character) => htmlEntities[character] ?? character),
-  ),
-  urlquery: defineGoFunction(['string'], ([text]) => escapeQuery(text)),
-  urlParse: defineGoFunction(['string'], ([text]) => parseUrl(text)),
-  urlJoin: defineGoFunction(['map'], ([parts]) => joinUrl(parts)),
 }

@@ -1,0 +1,133 @@
+import { compareVersions, parseVersion, prereleaseAndBuildSource, type SemanticVersion } from './semver.ts'
+import { createGoError } from './template/value.ts'
+
+// Checks versions against ranges like Masterminds/semver 3.4, the Go library that Helm uses. A range such as `>=1.20 <2 || ^3.1` has alternatives, separated by `||`. Each consists of comparisons that must all hold.
+
+/** One comparison of a range, such as `>=1.20` or `1.x`. */
+interface Comparison {
+  /** It is empty if the comparison has only a version. */
+  readonly operator: string
+  /** The version to compare with. Its missing numbers and wildcards are 0. */
+  readonly target: SemanticVersion
+  /** The last number that is given: `major` for `1` and `1.x`, `patch` for `1.2.3`, and `none` for `x`. */
+  readonly precision: 'none' | 'major' | 'minor' | 'patch'
+}
+
+const optionalOperator = '(?<operator>!=|>=|=>|<=|=<|~>|[=<>~^])?'
+const numberOrWildcard = String.raw`\d+|[xX*]`
+const versionWithWildcards = String.raw`v?(?<major>${numberOrWildcard})(?:\.(?<minor>${numberOrWildcard}))?(?:\.(?<patch>${numberOrWildcard}))?`
+const separatorOrEnd = String.raw`(?:\s*,\s*|\s+|$)`
+/** Matches the first comparison of a text with the separator after it, such as `>= 1.20-0, `. */
+const firstComparisonPattern = new RegExp(
+  String.raw`^${optionalOperator}\s*${versionWithWildcards}${prereleaseAndBuildSource}${separatorOrEnd}`,
+)
+/** Matches `1.2 - 1.4`. */
+const hyphenRangePattern = /(?<lowest>\S+)\s+-\s+(?<highest>\S+)/g
+
+/**
+ * Checks whether a version is within a range such as `>=1.20-0 <2 || ^3.1`.
+ * @throws HelmError if the range is invalid
+ */
+export function satisfiesVersionRange(range: string, version: SemanticVersion): boolean {
+  const rangeWithoutHyphens = range.replace(hyphenRangePattern, '>=$<lowest> <=$<highest> ')
+  const alternatives = rangeWithoutHyphens.split('||').map(parseComparisons)
+  return alternatives.some((comparisons) => satisfiesAlternative(version, comparisons))
+}
+
+function parseComparisons(alternative: string): readonly Comparison[] {
+  const comparisons: Comparison[] = []
+  let remainingText = alternative.trim()
+  do {
+    const match = firstComparisonPattern.exec(remainingText)
+    if (!match?.groups) throw createGoError(`improper constraint: ${alternative}`)
+    comparisons.push(createComparison(match.groups))
+    remainingText = remainingText.slice(match[0].length)
+  } while (remainingText !== '')
+  return comparisons
+}
+
+/** Everything after the first wildcard is ignored, so `1.x.3` is the same as `1`. */
+function createComparison(groups: Readonly<Record<string, string>>): Comparison {
+  const { operator = '', major, minor, patch, prerelease } = groups
+  const parseTarget = (numbers: string) => parseVersion(prerelease ? `${numbers}-${prerelease}` : numbers)
+  if (!isNumber(major)) return { operator, target: parseTarget('0.0.0'), precision: 'none' }
+  if (!isNumber(minor)) return { operator, target: parseTarget(`${major}.0.0`), precision: 'major' }
+  if (!isNumber(patch)) return { operator, target: parseTarget(`${major}.${minor}.0`), precision: 'minor' }
+  return { operator, target: parseTarget(`${major}.${minor}.${patch}`), precision: 'patch' }
+}
+
+function isNumber(text: string | undefined): boolean {
+  return text !== undefined && /^\d+$/.test(text)
+}
+
+/** A prerelease only matches an alternative that mentions a prerelease. */
+function satisfiesAlternative(version: SemanticVersion, comparisons: readonly Comparison[]): boolean {
+  const allowsPrereleases = comparisons.some(({ target }) => target.pre !== '')
+  if (version.pre !== '' && !allowsPrereleases) return false
+  return comparisons.every((comparison) => satisfiesComparison(version, comparison))
+}
+
+function satisfiesComparison(version: SemanticVersion, comparison: Comparison): boolean {
+  const { operator, target, precision } = comparison
+  const order = compareVersions(version, target)
+  switch (operator) {
+    case '!=':
+      return targetsSeries(comparison) ? differsFromSeries(version, comparison) : order !== 0
+    case '>':
+      // `>1.2` starts at 1.3.0, not at 1.2.1.
+      if (targetsSeries(comparison) && isInTargetSeries(version, comparison)) return false
+      return order > 0
+    case '<':
+      return order < 0
+    case '>=':
+    case '=>':
+      return order >= 0
+    case '<=':
+    case '=<':
+      // `<=1.2` includes 1.2.9.
+      if (precision !== 'patch' && isInTargetSeries(version, comparison)) return true
+      return order <= 0
+    case '^':
+      return order >= 0 && isWithinCaretLimit(version, comparison)
+    case '':
+    case '=':
+      if (precision === 'patch') return order === 0
+      return order >= 0 && isWithinTildeLimit(version, comparison)
+    default:
+      // The remaining operators are `~` and `~>`.
+      return order >= 0 && isWithinTildeLimit(version, comparison)
+  }
+}
+
+/** A series is all versions of one major or minor version, such as `1.x` or `1.2.x`. A lone `x` is not one; most operators read it as 0.0.0. */
+function targetsSeries({ precision }: Comparison): boolean {
+  return precision === 'major' || precision === 'minor'
+}
+
+function isInTargetSeries(version: SemanticVersion, { target, precision }: Comparison): boolean {
+  if (version.major !== target.major) return false
+  return precision === 'major' || version.minor === target.minor
+}
+
+/** As in the Go library, `!=1.2.x` also accepts a version of that series whose prerelease differs from the target's, but `!=1.x` does not. */
+function differsFromSeries(version: SemanticVersion, comparison: Comparison): boolean {
+  if (!isInTargetSeries(version, comparison)) return true
+  return comparison.precision === 'minor' && version.pre !== comparison.target.pre
+}
+
+/** `~1.2.3` ends before 1.3.0, and `~1` before 2.0.0. `~0.0.0` and `x` have no upper limit. */
+function isWithinTildeLimit(version: SemanticVersion, comparison: Comparison): boolean {
+  const { major, minor, patch } = comparison.target
+  const isTargetZero = major === 0 && minor === 0 && patch === 0
+  if (isTargetZero && !targetsSeries(comparison)) return true
+  return isInTargetSeries(version, comparison)
+}
+
+/** The numbers up to the first that is not 0 must be equal: `^1.2.3` ends before 2.0.0, and `^0.2.3` before 0.3.0. */
+function isWithinCaretLimit(version: SemanticVersion, { target, precision }: Comparison): boolean {
+  if (version.major !== target.major) return false
+  if (target.major > 0 || precision === 'major') return true
+  if (version.minor !== target.minor) return false
+  if (target.minor > 0 || precision === 'minor') return true
+  return version.patch === target.patch
+}

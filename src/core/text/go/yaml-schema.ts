@@ -1,0 +1,146 @@
+import {
+  defineMappingTag,
+  defineScalarTag,
+  defineSequenceTag,
+  FAILSAFE_SCHEMA,
+  type LoadOptions,
+  type MappingTagOptions,
+  mergeTag,
+  NOT_RESOLVED,
+} from 'js-yaml'
+import { setOwnProperty } from '../json.ts'
+import { decodeBase64 } from './encodings.ts'
+import { type ResolvedScalar, resolveScalar } from './resolve-scalar.ts'
+
+// Defines the js-yaml schema that builds the same values as Helm, which reads YAML with go-yaml v2 and converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a callback that adds a value returns an error message, or an empty string if all is well.
+
+/** A map while js-yaml adds its entries. */
+interface MapBuilder {
+  readonly map: Record<string, unknown>
+  /** The keys that the current `<<` has added. It is null outside of a merge. */
+  mergedKeys: Set<string> | null
+  /** The key that js-yaml is about to add from a merge. */
+  announcedMergeKey: string | null
+}
+
+const standardTagPrefix = 'tag:yaml.org,2002:'
+
+/** A tag's `identify` picks the values to write with it. This schema only reads. */
+const identifyNothing = (): boolean => false
+
+/** js-yaml options that read YAML like Helm: YAML 1.1 words, Go's numbers, the last of duplicate keys, and merge keys. */
+export const helmYamlOptions: LoadOptions = {
+  schema: FAILSAFE_SCHEMA.withTags(
+    defineMapTag(`${standardTagPrefix}map`, { matchByTagPrefix: false }),
+    defineListTag(`${standardTagPrefix}seq`, { matchByTagPrefix: false }),
+    mergeTag,
+    defineStandardScalarTag('null', 'null'),
+    defineStandardScalarTag('bool', 'boolean'),
+    defineStandardScalarTag('int', 'int'),
+    defineStandardScalarTag('float', 'float'),
+    defineBinaryTag(),
+    ...defineFallbackTags('!'),
+    ...defineFallbackTags('tag:'),
+  ),
+  json: true,
+  maxAliases: 1000,
+}
+
+/** Returns why a value cannot be converted to JSON. The result is empty if it can. */
+export function explainNonJsonValue(value: unknown): string {
+  const isInfiniteOrNan = typeof value === 'number' && !Number.isFinite(value)
+  return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : ''
+}
+
+/** Returns js-yaml's options for maps that behave as in go-yaml 2.4 with its conversion to JSON. Keys become strings, and null, lists and maps are not valid keys. A `<<` overrides the keys before it but not those after it. Of several merged maps, the first wins. The two arguments supply the error messages. */
+export function createJsonMapOptions(
+  explainInvalidKey: (key: unknown) => string,
+  explainInvalidValue: (value: unknown) => string,
+): MappingTagOptions<MapBuilder, Record<string, unknown>> {
+  return {
+    create: () => ({ map: {}, mergedKeys: null, announcedMergeKey: null }),
+    addPair: (builder, rawKey, value) => {
+      const key = stringifyKey(rawKey)
+      if (key === null) return explainInvalidKey(rawKey)
+      addMapEntry(builder, key, value)
+      return explainInvalidValue(value)
+    },
+    // js-yaml calls `has` only before it adds a merged key, and skips the key if the answer is true. That call is the only way to tell merged keys from ordinary ones.
+    has: (builder, rawKey) => {
+      const key = stringifyKey(rawKey)
+      builder.announcedMergeKey = key
+      builder.mergedKeys ??= new Set()
+      return key !== null && builder.mergedKeys.has(key)
+    },
+    keys: (map) => Object.keys(map),
+    get: (map, rawKey) => map[stringifyKey(rawKey) ?? ''],
+    finalize: (builder) => builder.map,
+    identify: identifyNothing,
+  }
+}
+
+function addMapEntry(builder: MapBuilder, key: string, value: unknown): void {
+  const isMergedKey = builder.announcedMergeKey === key
+  // An ordinary key ends the current merge.
+  if (isMergedKey) builder.mergedKeys?.add(key)
+  else builder.mergedKeys = null
+  builder.announcedMergeKey = null
+  setOwnProperty(builder.map, key, value)
+}
+
+/** Returns null for a key that JSON cannot have. */
+function stringifyKey(key: unknown): string | null {
+  if (typeof key === 'string') return key
+  return typeof key === 'number' || typeof key === 'boolean' ? String(key) : null
+}
+
+function defineMapTag(tag: string, { matchByTagPrefix }: { matchByTagPrefix: boolean }) {
+  const mapOptions = createJsonMapOptions(() => 'keys have to be plain values', explainNonJsonValue)
+  return defineMappingTag(tag, { ...mapOptions, matchByTagPrefix })
+}
+
+function defineListTag(tag: string, { matchByTagPrefix }: { matchByTagPrefix: boolean }) {
+  return defineSequenceTag<unknown[]>(tag, {
+    matchByTagPrefix,
+    create: () => [],
+    addItem: (items, item) => {
+      items.push(item)
+      return explainNonJsonValue(item)
+    },
+    identify: identifyNothing,
+  })
+}
+
+/** Defines a tag such as `!!int`, which also applies to each unquoted scalar that Go reads as that type. */
+function defineStandardScalarTag(tagName: string, scalarType: ResolvedScalar['type']) {
+  return defineScalarTag<unknown>(standardTagPrefix + tagName, {
+    implicit: true,
+    resolve: (source, isTagExplicit) => {
+      const scalar = resolveScalar(source)
+      const isIntTaggedAsFloat = isTagExplicit && scalarType === 'float' && scalar.type === 'int'
+      if (scalar.type !== scalarType && !isIntTaggedAsFloat) return NOT_RESOLVED
+      return 'value' in scalar ? scalar.value : null
+    },
+    identify: identifyNothing,
+  })
+}
+
+function defineBinaryTag() {
+  return defineScalarTag<string>(`${standardTagPrefix}binary`, {
+    resolve: (source) => decodeBase64(source.replaceAll(/\s/g, '')) ?? NOT_RESOLVED,
+    identify: identifyNothing,
+  })
+}
+
+/** Go ignores unknown tags. So any tag with the prefix yields an ordinary string, list or map. */
+function defineFallbackTags(tagPrefix: string) {
+  return [
+    defineScalarTag<string>(tagPrefix, {
+      matchByTagPrefix: true,
+      resolve: (source) => source,
+      identify: identifyNothing,
+    }),
+    defineListTag(tagPrefix, { matchByTagPrefix: true }),
+    defineMapTag(tagPrefix, { matchByTagPrefix: true }),
+  ]
+}
