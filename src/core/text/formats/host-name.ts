@@ -11,19 +11,28 @@ const ipv4Pattern = new RegExp(`^${numberUpTo255}(?:\\.${numberUpTo255}){3}$`)
 /** Matches hexadecimal digits and dots with at least two colons, such as `fe80::1`. */
 const ipv6Pattern = /^(?=.*:.*:)[0-9a-f:.]+$/i
 
-/** Skips an optional `scheme://` and `user@`, and captures the host of `https://[::1]:443` or `example.com/a`. */
+/**
+ * Skips an optional `scheme://` and `user@`, and captures the host of `https://[::1]:443` or `example.com/a`.
+ */
 const urlHostPattern =
   /^(?:[a-z][a-z0-9+.-]*:\/\/)?(?:[^@/]*@)?(?:\[(?<bracketedHost>[^\]]+)\]|(?<plainHost>[^:/?#]+))/i
 /** Matches the `/8` of `10.0.0.0/8`. */
 const prefixLengthPattern = /\/\d+$/
 
-/** Checks whether Kubernetes accepts a text as the host of an Ingress or route: a DNS name in lowercase, also with a wildcard as the first label. `isRelaxed` also accepts uppercase, underscores and a final dot, which certificates and resolvers do. */
+/**
+ * Checks whether Kubernetes accepts a text as the host of an Ingress or route: a DNS name in lowercase, also
+ * with a wildcard as the first label. `isRelaxed` also accepts uppercase, underscores and a final dot, which
+ * certificates and resolvers do.
+ */
 export function isHostName(text: string, { isRelaxed = false } = {}): boolean {
   const host = isRelaxed ? toStrictSpelling(text) : text
   return host.length <= maxHostNameLength && hostNamePattern.test(host) && !looksLikeIpAddress(host)
 }
 
-/** Lets a relaxed name pass the strict pattern. An underscore counts as a letter, so `_My.Host.` becomes `xmy.host`. */
+/**
+ * Lets a relaxed name pass the strict pattern. An underscore counts as a letter, so `_My.Host.` becomes
+ * `xmy.host`.
+ */
 function toStrictSpelling(host: string): string {
   return host.toLowerCase().replaceAll('_', 'x').replace(/\.$/, '')
 }
@@ -38,7 +47,10 @@ export function extractHost(text: string): string | null {
   return host?.toLowerCase() ?? null
 }
 
-/** Strips scheme, port and path from a text. Returns null if no valid host remains, or if the text is an IP range such as `10.0.0.0/8`. */
+/**
+ * Strips scheme, port and path from a text. Returns null if no valid host remains, or if the text is an IP
+ * range such as `10.0.0.0/8`.
+ */
 export function extractValidHost(text: string): string | null {
   const isIpRange = prefixLengthPattern.test(text) && !text.includes('://')
   if (isIpRange) return null

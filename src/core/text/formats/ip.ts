@@ -1,7 +1,10 @@
 // Parses and compares IP addresses and CIDR ranges as Kubernetes does.
 
 interface ParseOptions {
-  /** Selects the rules of Kubernetes 1.36 and later, which reject leading zeros, IPv4-mapped IPv6 addresses and bits beyond the prefix. */
+  /**
+   * Selects the rules of Kubernetes 1.36 and later, which reject leading zeros, IPv4-mapped IPv6 addresses
+   * and bits beyond the prefix.
+   */
   readonly isStrict?: boolean
 }
 
@@ -59,7 +62,10 @@ export function parseIpRange(text: string, { isStrict = false }: ParseOptions = 
   return { addressBits, prefixLength, firstAddress }
 }
 
-/** Checks whether the inner range lies within the outer one, or is the same. A single address counts as a range, too. */
+/**
+ * Checks whether the inner range lies within the outer one, or is the same. A single address counts as a
+ * range, too.
+ */
 export function containsIpRange(outerText: string, innerText: string): boolean {
   const outer = parseRangeOrAddress(outerText)
   const inner = parseRangeOrAddress(innerText)
@@ -145,7 +151,10 @@ function parseIpv6(text: string): bigint | null {
   return address
 }
 
-/** The end of an IPv6 address may be written as an IPv4 address, which never has leading zeros. This converts it to two groups: `::10.0.0.1` becomes `::a00:1`. Returns null if the IPv4 address is invalid. */
+/**
+ * The end of an IPv6 address may be written as an IPv4 address, which never has leading zeros. This converts
+ * it to two groups: `::10.0.0.1` becomes `::a00:1`. Returns null if the IPv4 address is invalid.
+ */
 function convertEmbeddedIpv4(text: string): string | null {
   const lastPartStart = text.lastIndexOf(':') + 1
   const lastPart = text.slice(lastPartStart)
@@ -157,7 +166,10 @@ function convertEmbeddedIpv4(text: string): string | null {
   return `${text.slice(0, lastPartStart)}${highGroup.toString(16)}:${lowGroup.toString(16)}`
 }
 
-/** Splits an address into groups, and replaces `::` with the groups of zeros that it stands for. Returns null if `::` occurs twice, or stands for no group. */
+/**
+ * Splits an address into groups, and replaces `::` with the groups of zeros that it stands for. Returns null
+ * if `::` occurs twice, or stands for no group.
+ */
 function listIpv6Groups(hexText: string): readonly string[] | null {
   if (!hexText.includes('::')) return hexText.split(':')
   const halves = hexText.split('::').map((half) => (half === '' ? [] : half.split(':')))

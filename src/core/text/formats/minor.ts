@@ -1,4 +1,6 @@
-// Reads and compares chart versions (`0.36`), Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`) and chart IDs. The ID of a built-in chart is its minor version. A chart package that the user loaded has an ID with a hash of its files, such as `0.99.0@<hash>`, or `0.36+5.1.0@<hash>` for a fork with the version 5.1.0.
+// Reads and compares chart versions (`0.36`), Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`) and chart IDs.
+// The ID of a built-in chart is its minor version. A chart package that the user loaded has an ID with a hash
+// of its files, such as `0.99.0@<hash>`, or `0.36+5.1.0@<hash>` for a fork with the version 5.1.0.
 
 /**
  * Returns the second number of a version: 36 for `0.36`, 35 for `v1.35.2` or `1.35+`, or null if there is
@@ -15,7 +17,9 @@ export function parsePatchNumber(version: string): number | null {
   return patchText === undefined ? null : Number(patchText)
 }
 
-/** Checks whether a chart ID stands for a chart package that the user loaded, instead of a built-in version. */
+/**
+ * Checks whether a chart ID stands for a chart package that the user loaded, instead of a built-in version.
+ */
 export const isPackageId = (chartId: string): boolean => chartId.includes('@')
 
 /** Returns the version to show for a chart ID: `0.36` for `0.36`, and `5.1.0` for `0.36+5.1.0@<hash>`. */
@@ -24,7 +28,10 @@ export function formatChartTitle(chartId: string): string {
   return versionAndHash.replace(/@.*$/, '')
 }
 
-/** Returns a negative number if the minor version `a` (`0.24`) is older than `b`, 0 if they are equal, else a positive one. */
+/**
+ * Returns a negative number if the minor version `a` (`0.24`) is older than `b`, 0 if they are equal, else a
+ * positive one.
+ */
 export function compareMinors(a: string, b: string): number {
   // `parseInt` stops at the first dot, so it reads the major number.
   const majorDifference = Number.parseInt(a) - Number.parseInt(b)

@@ -40,7 +40,12 @@ export const binarySuffixes = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
 const quantityPattern =
   /^(?<sign>[+-]?)(?<digits>\d+\.?\d*|\.\d+)(?<suffix>[A-Za-zµ]*)(?<exponent>[+-]?\d+)?$/
 
-/** Parses a Kubernetes resource quantity: `5Gi`, `200m`, `0.5`, `1e3`. The value is in base units (bytes, cores), rounded to a double, so use it for comparisons only. Negative quantities are valid, but few fields accept them, so they are rejected unless allowed. A suffix without a number is rejected too, although Kubernetes reads it as zero. */
+/**
+ * Parses a Kubernetes resource quantity: `5Gi`, `200m`, `0.5`, `1e3`. The value is in base units (bytes,
+ * cores), rounded to a double, so use it for comparisons only. Negative quantities are valid, but few fields
+ * accept them, so they are rejected unless allowed. A suffix without a number is rejected too, although
+ * Kubernetes reads it as zero.
+ */
 export function parseQuantity(text: string, { allowsNegative = false } = {}): Parsed<number> {
   if (text === '') return parseFailure(t`Enter a quantity, such as 5Gi or 200m.`)
   if (/^\s|\s$/.test(text)) return parseFailure(t`Remove the spaces around the quantity.`)

@@ -1,9 +1,11 @@
 import { sha256 as hash } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 
-// Encodes UTF-8, base64 and SHA-256 with the same results as Go, which we need to render charts exactly like Helm.
+// Encodes UTF-8, base64 and SHA-256 with the same results as Go, which we need to render charts exactly like
+// Helm.
 
-// Browsers, workers and Node all have these two. They are declared here so that this file needs the types of none of them.
+// Browsers, workers and Node all have these two. They are declared here so that this file needs the types of
+// none of them.
 declare function btoa(bytes: string): string
 declare function atob(encoded: string): string
 
@@ -25,7 +27,9 @@ const invalidSequence: DecodedCharacter = { codePoint: 0xfffd, byteCount: 1 }
 const minCodePointByByteCount: Readonly<Record<number, number>> = { 2: 0x80, 3: 0x800, 4: 0x10000 }
 const maxCodePoint = 0x10ffff
 
-/** In a Go string, an invalid byte is stored as this code plus the byte, which gives an unpaired surrogate. */
+/**
+ * In a Go string, an invalid byte is stored as this code plus the byte, which gives an unpaired surrogate.
+ */
 const escapedByteBase = 0xdc00
 /** Captures such a stored byte: a low surrogate that does not follow a high one. */
 const escapedBytePattern = /(?<![\ud800-\udbff])([\udc80-\udcff])/
@@ -59,7 +63,10 @@ function measureAsciiChunk(bytes: Uint8Array, start: number): number {
   return end - start
 }
 
-/** Returns one character for each byte. The bytes are passed as an array, because spreading them takes 7 times as long. */
+/**
+ * Returns one character for each byte. The bytes are passed as an array, because spreading them takes 7 times
+ * as long.
+ */
 function bytesToCharacters(bytes: Uint8Array): string {
   return Reflect.apply(String.fromCharCode, null, bytes) as string
 }
@@ -70,7 +77,8 @@ function decodeCharacter(bytes: Uint8Array, start: number): DecodedCharacter {
   const canStartSequence = firstByte >= 0xc2 && firstByte <= 0xf4
   if (!canStartSequence) return invalidSequence
   const byteCount = getSequenceLength(firstByte)
-  // The first byte is 110xxxxx, 1110xxxx or 11110xxx, and each further one is 10xxxxxx. The x bits form the code point.
+  // The first byte is 110xxxxx, 1110xxxx or 11110xxx, and each further one is 10xxxxxx. The x bits form the
+  // code point.
   let codePoint = firstByte & (0b0111_1111 >> byteCount)
   for (let index = 1; index < byteCount; index++) {
     const byte = bytes[start + index] ?? 0
@@ -94,7 +102,11 @@ export function isValidCodePoint(codePoint: number): boolean {
   return codePoint <= maxCodePoint && !isSurrogate
 }
 
-/** Go strings contain arbitrary bytes, JavaScript strings UTF-16. An invalid byte becomes an unpaired surrogate, which no other string has, so that binary files survive `.Files.Get` and `b64enc`. The bytes of a real replacement character are stored in the same way. */
+/**
+ * Go strings contain arbitrary bytes, JavaScript strings UTF-16. An invalid byte becomes an unpaired
+ * surrogate, which no other string has, so that binary files survive `.Files.Get` and `b64enc`. The bytes of
+ * a real replacement character are stored in the same way.
+ */
 export function bytesToGoString(bytes: Uint8Array): string {
   const text = decodeUtf8(bytes)
   if (!text.includes(replacementCharacter)) return text
@@ -153,7 +165,10 @@ export function encodeBase64Bytes(bytes: Uint8Array): string {
 /** SHA-256 of the UTF-8 bytes of a string, in lowercase hexadecimal. Synchronous, unlike the browser's. */
 export const sha256 = (text: string): string => bytesToHex(hash(encodeUtf8(text)))
 
-/** The encodings that take most of the time when a chart is rendered. A caller can pass faster ones, if its runtime has them. Both encode a string's UTF-8 bytes. */
+/**
+ * The encodings that take most of the time when a chart is rendered. A caller can pass faster ones, if its
+ * runtime has them. Both encode a string's UTF-8 bytes.
+ */
 export interface FastEncodings {
   /** Standard base64, with padding. */
   base64(text: string): string
@@ -170,7 +185,9 @@ export function isBase64(text: string): boolean {
   return compact.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(compact)
 }
 
-/** Decodes standard base64 to text, and ignores newlines. Returns null if the base64 or its UTF-8 is invalid. */
+/**
+ * Decodes standard base64 to text, and ignores newlines. Returns null if the base64 or its UTF-8 is invalid.
+ */
 export function decodeBase64(encoded: string): string | null {
   const bytes = decodeBase64Bytes(encoded)
   if (!bytes) return null

@@ -1,11 +1,19 @@
 import { quoteMeta, Regex } from './regex/regex.ts'
 
-// Matches file paths against glob patterns, such as those of Helm's `.Files.Glob`. A pattern is translated to a regular expression for our Go engine, so the time is proportional to the length of the path for any pattern.
+// Matches file paths against glob patterns, such as those of Helm's `.Files.Glob`. A pattern is translated to
+// a regular expression for our Go engine, so the time is proportional to the length of the path for any
+// pattern.
 
-/** Matches one element of a glob: a class such as `[!a-z]`, an escaped character, `**`, or any single character. */
+/**
+ * Matches one element of a glob: a class such as `[!a-z]`, an escaped character, `**`, or any single
+ * character.
+ */
 const globElementPattern = /\[(?<negation>[!^]?)(?<classMembers>[^\]]+)\]|\\(?<escapedCharacter>.?)|\*\*|./gs
 
-/** Returns a matcher for paths. `*` and `?` stay within a folder, and `**` does not. `[a-z]`, `[!a]` and `{one,other}` work too. */
+/**
+ * Returns a matcher for paths. `*` and `?` stay within a folder, and `**` does not. `[a-z]`, `[!a]` and
+ * `{one,other}` work too.
+ */
 export function compileGlob(glob: string): (filePath: string) => boolean {
   let regexSource = ''
   let openBraceCount = 0

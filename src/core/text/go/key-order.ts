@@ -1,4 +1,5 @@
-// Sorts the keys of a map as go-yaml does when it writes YAML. It is a natural order: `a2` comes before `a10`.
+// Sorts the keys of a map as go-yaml does when it writes YAML. It is a natural order: `a2` comes before
+// `a10`.
 
 const zeroCode = '0'.charCodeAt(0)
 const nineCode = '9'.charCodeAt(0)
@@ -7,7 +8,10 @@ const maxSingleUnitCodePoint = 0xffff
 const letterPattern = /^\p{L}/u
 const digitPattern = /^\p{Nd}/u
 
-/** At the first difference, punctuation comes before digits, and digits before letters. Runs of digits are ordered by value, and of equal values the shorter comes first. Anything else is ordered by code point. */
+/**
+ * At the first difference, punctuation comes before digits, and digits before letters. Runs of digits are
+ * ordered by value, and of equal values the shorter comes first. Anything else is ordered by code point.
+ */
 export function compareGoYamlKeys(a: string, b: string): number {
   const commonLength = Math.min(a.length, b.length)
   for (let index = 0; index < commonLength; index++) {
@@ -29,7 +33,8 @@ function compareAtDifference(a: string, b: string, index: number): number {
 
 /** Compares the digits that start at an index. A key without a digit there has a run of length 0. */
 function compareDigitRuns(a: string, b: string, start: number): number {
-  // `x1001` and `x12` differ in `001` and `2`. These zeros are within a number and must count, so Go puts a 1 before both runs, and compares 1001 with 12.
+  // `x1001` and `x12` differ in `001` and `2`. These zeros are within a number and must count, so Go puts a 1
+  // before both runs, and compares 1001 with 12.
   const startsWithZero = a.charCodeAt(start) === zeroCode || b.charCodeAt(start) === zeroCode
   const leadingDigit = startsWithZero && followsNonZeroDigit(a, start) ? 1n : 0n
   const runOfA = readDigitRun(a, start, leadingDigit)
@@ -51,7 +56,10 @@ interface DigitRun {
   readonly digitCount: number
 }
 
-/** Reads the number that starts at an index. Go computes it in 64 bits and reads non-ASCII digits as huge numbers. */
+/**
+ * Reads the number that starts at an index. Go computes it in 64 bits and reads non-ASCII digits as huge
+ * numbers.
+ */
 function readDigitRun(key: string, start: number, leadingDigit: bigint): DigitRun {
   let value = leadingDigit
   let digitCount = 0

@@ -1,7 +1,9 @@
 import { EVENT_ID, SCALAR_STYLE, CHOMPING_MODE, type Event, type ScalarEvent } from 'js-yaml'
 import { HelmError } from './helm-error.ts'
 
-// Treats line breaks and blank lines as Go's YAML parser does, which Helm uses. For Go, the "Unicode breaks" U+0085, U+2028 and U+2029 end a line, but for js-yaml they do not, so most of this file corrects js-yaml's results for such texts. "Folding" is how YAML joins the lines of a string.
+// Treats line breaks and blank lines as Go's YAML parser does, which Helm uses. For Go, the "Unicode breaks"
+// U+0085, U+2028 and U+2029 end a line, but for js-yaml they do not, so most of this file corrects js-yaml's
+// results for such texts. "Folding" is how YAML joins the lines of a string.
 
 const unicodeBreak = String.raw`[\u0085\u2028\u2029]`
 const breakCharacter = String.raw`[\n\r\u0085\u2028\u2029]`
@@ -13,7 +15,10 @@ const unicodeBreakPattern = new RegExp(unicodeBreak)
 const allUnicodeBreaksPattern = new RegExp(unicodeBreak, 'g')
 const lineBreakPattern = new RegExp(anyLineBreak, 'g')
 const normalizedBreakPattern = new RegExp(normalizedBreak, 'g')
-/** Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a match start only at the first of several spaces, which keeps the search linear. */
+/**
+ * Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a
+ * match start only at the first of several spaces, which keeps the search linear.
+ */
 const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${anyLineBreak})+[ \t]*`, 'g')
 /** Matches line breaks between two lines that are not indented, which are the ones that a `>` block folds. */
 const foldableBreaksPattern = new RegExp(String.raw`(?<=\S)${normalizedBreak}+(?=\S)`, 'g')
@@ -33,17 +38,24 @@ const escapesByBreak = new Map([
 
 export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.test(text)
 
-/** Replaces the Unicode breaks with newlines, so that js-yaml can parse the text. All offsets stay the same. */
+/**
+ * Replaces the Unicode breaks with newlines, so that js-yaml can parse the text. All offsets stay the same.
+ */
 export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(allUnicodeBreaksPattern, '\n')
 
 /** The first line with text keeps its indentation. */
 export const trimBlankStart = (text: string): string => text.replace(leadingBlankLinesPattern, '')
 
-/** Removes spaces, tabs and newlines at the end. `trimEnd` would also remove no-break spaces and byte order marks, which are text in YAML. */
+/**
+ * Removes spaces, tabs and newlines at the end. `trimEnd` would also remove no-break spaces and byte order
+ * marks, which are text in YAML.
+ */
 export const trimBlankEnd = (text: string): string => text.replace(trailingWhitespacePattern, '')
 
 /**
- * Undoes `replaceUnicodeBreaks` in the parser events, so that each string is read as in Go. An event holds no text, only offsets into the source. So each corrected string is appended to the source as the content of a double-quoted string, and its event gets the new offsets.
+ * Undoes `replaceUnicodeBreaks` in the parser events, so that each string is read as in Go. An event holds no
+ * text, only offsets into the source. So each corrected string is appended to the source as the content of a
+ * double-quoted string, and its event gets the new offsets.
  * @throws HelmError if a Unicode break ends the document within a string
  */
 export function restoreUnicodeBreaks(
@@ -64,7 +76,10 @@ export function restoreUnicodeBreaks(
   return { events: correctedEvents, source: extendedText }
 }
 
-/** Returns a scalar as Go reads it, written as the content of a double-quoted string. Returns null if js-yaml reads the same. */
+/**
+ * Returns a scalar as Go reads it, written as the content of a double-quoted string. Returns null if js-yaml
+ * reads the same.
+ */
 function correctScalar(event: ScalarEvent, originalText: string): string | null {
   const isEmptyValue = event.valueStart < 0
   if (isEmptyValue) return null
@@ -90,7 +105,10 @@ function readUnescapedScalar(rawValue: string, event: ScalarEvent): string {
   return event.style === SCALAR_STYLE.SINGLE_QUOTED ? foldedValue.replaceAll("''", "'") : foldedValue
 }
 
-/** Returns the lines of a `|` or `>` block without their indentation. The chomping mode says how many final line breaks stay: all (keep), one (clip) or none. */
+/**
+ * Returns the lines of a `|` or `>` block without their indentation. The chomping mode says how many final
+ * line breaks stay: all (keep), one (clip) or none.
+ */
 function readBlockLines(rawValue: string, { indent, chomping }: ScalarEvent): string {
   const lines = removeIndentation(rawValue, indent).replace(lineBreakPattern, normalizeBreak)
   if (chomping === CHOMPING_MODE.KEEP) return lines
@@ -104,7 +122,11 @@ function removeIndentation(lines: string, width: number): string {
   return lines.replace(indentationPattern, '')
 }
 
-/** Folds the content of a double-quoted YAML string to one line. A backslash before a line break joins the lines without a space. Returns null if a document marker ends the string early, or if a string of several lines contains U+0000. */
+/**
+ * Folds the content of a double-quoted YAML string to one line. A backslash before a line break joins the
+ * lines without a space. Returns null if a document marker ends the string early, or if a string of several
+ * lines contains U+0000.
+ */
 export function foldQuotedLines(content: string): string | null {
   const firstBreakOffset = content.search(lineBreakPattern)
   if (firstBreakOffset < 0) return content
@@ -136,7 +158,10 @@ function escapeBreaks(text: string): string {
   return text.replaceAll(normalizedBreakPattern, (lineBreak) => escapesByBreak.get(lineBreak) ?? lineBreak)
 }
 
-/** Folds a run of line breaks: one newline becomes a space, and three become two. The first break only stays if it is U+2028 or U+2029. */
+/**
+ * Folds a run of line breaks: one newline becomes a space, and three become two. The first break only stays
+ * if it is U+2028 or U+2029.
+ */
 function foldRun(run: string): string {
   const lineBreaks = listBreaks(run)
   const keptBreaks = lineBreaks[0] === '\n' ? lineBreaks.slice(1) : lineBreaks

@@ -1,6 +1,7 @@
 import { EVENT_ALIAS, EVENT_MAPPING, EVENT_POP, EVENT_SCALAR, type Event } from 'js-yaml'
 
-// If a YAML map has several merge keys (`<<`) that set the same key, Go takes the value from the last one, but js-yaml from the first. This file reorders the parser's events so that js-yaml gets Go's result.
+// If a YAML map has several merge keys (`<<`) that set the same key, Go takes the value from the last one,
+// but js-yaml from the first. This file reorders the parser's events so that js-yaml gets Go's result.
 
 const twoMergeKeysPattern = /<<.*<</s
 
@@ -11,7 +12,10 @@ interface EventCursor {
   index: number
 }
 
-/** Reverses neighbouring merge entries: `{ <<: *a, <<: *b, c: 1 }` is read as `{ <<: *b, <<: *a, c: 1 }`. The events must be complete: each list, map and document is followed by its children and a closing `EVENT_POP`. */
+/**
+ * Reverses neighbouring merge entries: `{ <<: *a, <<: *b, c: 1 }` is read as `{ <<: *b, <<: *a, c: 1 }`. The
+ * events must be complete: each list, map and document is followed by its children and a closing `EVENT_POP`.
+ */
 export function reorderMergeKeys(text: string, events: readonly Event[]): Event[] {
   if (!twoMergeKeysPattern.test(text)) return [...events]
   const cursor: EventCursor = { text, events, index: 0 }

@@ -5,7 +5,9 @@ import { HelmError } from './helm-error.ts'
 // Ports the template function `merge` of sprig, the library behind most of Helm's template functions.
 
 /**
- * Merges maps. Earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as not set. A null in a later map is ignored. Nested maps are merged, lists are not. The arguments are not changed.
+ * Merges maps. Earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as not
+ * set. A null in a later map is ignored. Nested maps are merged, lists are not. The arguments are not
+ * changed.
  * @throws HelmError if an argument is not a map
  */
 export function mergeLikeSprig(...maps: readonly (Json | undefined)[]): JsonObject {

@@ -10,7 +10,8 @@ import {
   type ScalarEvent,
 } from 'js-yaml'
 
-// Finds the tabs that Go's YAML parser rejects as indentation, although js-yaml accepts them. The rules follow `yaml_parser_scan_to_next_token` and `yaml_parser_scan_plain_scalar` in go-yaml v2.
+// Finds the tabs that Go's YAML parser rejects as indentation, although js-yaml accepts them. The rules
+// follow `yaml_parser_scan_to_next_token` and `yaml_parser_scan_plain_scalar` in go-yaml v2.
 
 interface MisplacedTab {
   readonly offset: number
@@ -61,7 +62,10 @@ class TabScanner {
   private bracketDepth = 0
   /** Where a key could begin, a tab counts as indentation. */
   private canKeyBegin = true
-  /** An unquoted scalar may continue on the next line, if that line has this indentation. It is null after any other value. */
+  /**
+   * An unquoted scalar may continue on the next line, if that line has this indentation. It is null after any
+   * other value.
+   */
   private continuationIndent: number | null = null
 
   constructor(text: string) {
@@ -110,7 +114,8 @@ class TabScanner {
   private trackPunctuation(character: string): void {
     if (character === '[' || character === '{') this.bracketDepth++
     if (character === ']' || character === '}') this.bracketDepth--
-    // A colon changes nothing. After `key:`, no key can begin. But the `: value` of a `? key` starts a line, and a key can follow it.
+    // A colon changes nothing. After `key:`, no key can begin. But the `: value` of a `? key` starts a line,
+    // and a key can follow it.
     if (character === ':') return
     const isLineBreak = character === '\r' || character === '\n'
     this.canKeyBegin = isLineBreak || character === '?' || character === '-'
@@ -121,7 +126,10 @@ class TabScanner {
     this.offset = commentLength < 0 ? this.text.length : this.offset + commentLength
   }
 
-  /** Scans the white space after an unquoted scalar. There, Go rejects only the tabs before the column at which the scalar could continue. */
+  /**
+   * Scans the white space after an unquoted scalar. There, Go rejects only the tabs before the column at
+   * which the scalar could continue.
+   */
   private scanAfterUnquotedScalar(continuationIndent: number, end: number): void {
     const [whitespace = ''] = /^\s*/.exec(this.text.slice(this.offset, end)) ?? []
     for (const match of whitespace.matchAll(indentationPattern)) {
@@ -135,7 +143,10 @@ class TabScanner {
     this.canKeyBegin = /[\r\n]/.test(whitespace)
   }
 
-  /** Scans the indentation of a `|` or `>` block. Its first line with text decides how wide the indentation is. */
+  /**
+   * Scans the indentation of a `|` or `>` block. Its first line with text decides how wide the indentation
+   * is.
+   */
   private scanBlockScalar(start: number, end: number): void {
     let blockIndent = 0
     for (const match of this.text.slice(start, end).matchAll(linePattern)) {

@@ -1,7 +1,9 @@
 import { EVENT_SCALAR, type Event, SCALAR_STYLE } from 'js-yaml'
 import { findMisplacedTabs } from './misplaced-tabs.ts'
 
-// Helm reads YAML with Go's parser, which is stricter than ours (js-yaml). This file finds the places where the two disagree, called obstacles, and suggests a replacement for each. The rules come from scannerc.go and readerc.go of go-yaml v2.
+// Helm reads YAML with Go's parser, which is stricter than ours (js-yaml). This file finds the places where
+// the two disagree, called obstacles, and suggests a replacement for each. The rules come from scannerc.go
+// and readerc.go of go-yaml v2.
 
 /** A place that Go's YAML parser rejects or reads differently, although ours accepts it. */
 export interface Obstacle {
@@ -29,7 +31,10 @@ const possibleObstaclePatterns = [
 /** Matches a control character other than U+0085, which Go accepts, or a line such as `%YAML 1.2`. */
 const controlOrDirectivePattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]|^%(?:YAML|TAG)\b.*/gm
 
-/** Matches a pair of surrogates (`\ud83d\ude00`, as JSON writes an emoji), half of a pair, or the first two characters of any other escape. */
+/**
+ * Matches a pair of surrogates (`\ud83d\ude00`, as JSON writes an emoji), half of a pair, or the first two
+ * characters of any other escape.
+ */
 const escapePattern =
   /\\u(?<high>[dD][89abAB]\w\w)\\u(?<low>[dD][c-fC-F]\w\w)|\\u(?<unpaired>[dD][89a-fA-F]\w\w)|\\./gs
 

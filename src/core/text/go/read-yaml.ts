@@ -14,7 +14,8 @@ import { reorderMergeKeys } from './merge-order.ts'
 import { readYamlEvents } from './yaml-events.ts'
 import { explainNonJsonValue, helmYamlOptions } from './yaml-schema.ts'
 
-// Reads YAML exactly as Helm does (go-yaml v2, then JSON). js-yaml parses the text into events, which are corrected wherever Go differs, and then builds the value from them.
+// Reads YAML exactly as Helm does (go-yaml v2, then JSON). js-yaml parses the text into events, which are
+// corrected wherever Go differs, and then builds the value from them.
 
 interface ParsedYaml {
   readonly events: readonly Event[]

@@ -1,6 +1,7 @@
 import { parseGoInt } from './parse-int.ts'
 
-// Decides what an unquoted YAML scalar means for go-yaml v2, which Helm uses. For example, `yes` is a boolean, `0644` is the number 420, and `1.2.3` is text.
+// Decides what an unquoted YAML scalar means for go-yaml v2, which Helm uses. For example, `yes` is a
+// boolean, `0644` is the number 420, and `1.2.3` is text.
 
 /** The meaning of an unquoted YAML scalar. A timestamp remains a string, but needs quotes when written. */
 export type ResolvedScalar =
@@ -20,7 +21,10 @@ const numberOrDateStartPattern = /^[-+.0-9]/
 
 /** Matches `1.5`, `-.5` and `1e3`. */
 const floatPattern = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/
-/** Matches `.5` and `.1_000e3`. Go's own float parser reads these, and accepts single underscores between digits. */
+/**
+ * Matches `.5` and `.1_000e3`. Go's own float parser reads these, and accepts single underscores between
+ * digits.
+ */
 const leadingDotFloatPattern = /^\.[0-9](_?[0-9])*([eE][-+]?[0-9](_?[0-9])*)?$/
 const minInt64 = -(2n ** 63n)
 const maxUint64 = 2n ** 64n - 1n

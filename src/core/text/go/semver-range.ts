@@ -1,7 +1,8 @@
 import { compareVersions, parseVersion, prereleaseAndBuildSource, type SemanticVersion } from './semver.ts'
 import { createGoError } from './template/value.ts'
 
-// Checks versions against ranges like Masterminds/semver 3.4, the Go library that Helm uses. A range such as `>=1.20 <2 || ^3.1` has alternatives, separated by `||`. Each consists of comparisons that must all hold.
+// Checks versions against ranges like Masterminds/semver 3.4, the Go library that Helm uses. A range such as
+// `>=1.20 <2 || ^3.1` has alternatives, separated by `||`. Each consists of comparisons that must all hold.
 
 /** One comparison of a range, such as `>=1.20` or `1.x`. */
 interface Comparison {
@@ -99,7 +100,10 @@ function satisfiesComparison(version: SemanticVersion, comparison: Comparison): 
   }
 }
 
-/** A series is all versions of one major or minor version, such as `1.x` or `1.2.x`. A lone `x` is not one; most operators read it as 0.0.0. */
+/**
+ * A series is all versions of one major or minor version, such as `1.x` or `1.2.x`. A lone `x` is not one;
+ * most operators read it as 0.0.0.
+ */
 function targetsSeries({ precision }: Comparison): boolean {
   return precision === 'major' || precision === 'minor'
 }
@@ -109,7 +113,10 @@ function isInTargetSeries(version: SemanticVersion, { target, precision }: Compa
   return precision === 'major' || version.minor === target.minor
 }
 
-/** As in the Go library, `!=1.2.x` also accepts a version of that series whose prerelease differs from the target's, but `!=1.x` does not. */
+/**
+ * As in the Go library, `!=1.2.x` also accepts a version of that series whose prerelease differs from the
+ * target's, but `!=1.x` does not.
+ */
 function differsFromSeries(version: SemanticVersion, comparison: Comparison): boolean {
   if (!isInTargetSeries(version, comparison)) return true
   return comparison.precision === 'minor' && version.pre !== comparison.target.pre
@@ -123,7 +130,10 @@ function isWithinTildeLimit(version: SemanticVersion, comparison: Comparison): b
   return isInTargetSeries(version, comparison)
 }
 
-/** The numbers up to the first that is not 0 must be equal: `^1.2.3` ends before 2.0.0, and `^0.2.3` before 0.3.0. */
+/**
+ * The numbers up to the first that is not 0 must be equal: `^1.2.3` ends before 2.0.0, and `^0.2.3` before
+ * 0.3.0.
+ */
 function isWithinCaretLimit(version: SemanticVersion, { target, precision }: Comparison): boolean {
   if (version.major !== target.major) return false
   if (target.major > 0 || precision === 'major') return true

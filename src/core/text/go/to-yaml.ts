@@ -5,7 +5,9 @@ import { compareGoYamlKeys } from './key-order.ts'
 import { isPlainWord, writeScalar } from './write-scalar.ts'
 import { encodeUtf8 } from './encodings.ts'
 
-// Ports Helm's template function `toYaml` with identical output, including Go's order of keys and its line width. Helm uses sigs.k8s.io/yaml, which first writes a value as JSON, reads that as YAML, and then writes the result. That round trip changes some strings and numbers, so it is imitated here.
+// Ports Helm's template function `toYaml` with identical output, including Go's order of keys and its line
+// width. Helm uses sigs.k8s.io/yaml, which first writes a value as JSON, reads that as YAML, and then writes
+// the result. That round trip changes some strings and numbers, so it is imitated here.
 
 /** Each level is indented by this much, which is also the width of `- `, `? ` and `: `. */
 const indentStep = 2
@@ -29,7 +31,10 @@ const unpairedSurrogatePattern = /\p{Surrogate}/gu
 /** Matches whatever the three patterns above are about, in one quick test. */
 const changedByRoundTripPattern = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
 
-/** Returns the YAML of a value without the final newline. The result is empty if Go cannot write the value, for example because of control characters. */
+/**
+ * Returns the YAML of a value without the final newline. The result is empty if Go cannot write the value,
+ * for example because of control characters.
+ */
 export function toYaml(value: Json | undefined): string {
   try {
     const text = writeValue(value ?? null, 0, indentStep)
@@ -93,7 +98,9 @@ function canBeInlineKey(key: string): boolean {
   return isCertainlyShort || encodeUtf8(key).length <= maxInlineKeyBytes
 }
 
-/** Writes `key: value`. A list or map with content starts on the next line, and a list is not indented there. */
+/**
+ * Writes `key: value`. A list or map with content starts on the next line, and a list is not indented there.
+ */
 function writeInlineEntry(keyText: string, value: Json, indent: number): string {
   const childIndent = indent + indentStep
   if (Array.isArray(value) && value.length > 0) {
@@ -160,7 +167,10 @@ function passKeyThroughJson(rawKey: string): string {
   return key
 }
 
-/** YAML folds line breaks within quotes: one becomes a space, two become one newline, three become two, and so on. */
+/**
+ * YAML folds line breaks within quotes: one becomes a space, two become one newline, three become two, and so
+ * on.
+ */
 function foldNextLineRun(run: string): string {
   const breakCount = run.replaceAll(' ', '').length
   return breakCount === 1 ? ' ' : '\n'.repeat(breakCount - 1)

@@ -25,7 +25,10 @@ export interface TplContext {
    * name.
    */
   includeTemplate?(name: string): string | undefined
-  /** Is called before rendering, with the copy of the values that the template gets. The template may change that copy, for example with `set`. A caller that keeps it lets later templates see the changes. */
+  /**
+   * Is called before rendering, with the copy of the values that the template gets. The template may change
+   * that copy, for example with `set`. A caller that keeps it lets later templates see the changes.
+   */
   replaceValues?(values: JsonObject): void
 }
 
@@ -34,7 +37,8 @@ const limits = { steps: 1_000_000, outputCharacters: 1024 ** 2, stringCharacters
 
 /**
  * Helm's `tpl`: renders a string from the values as a template.
- * @throws HelmError if Helm would fail, or if the template uses an unsupported feature, which the message names
+ * @throws HelmError if Helm would fail, or if the template uses an unsupported feature, which the message
+ *   names
  */
 export function tpl(text: string, context: TplContext): string {
   // Most strings have no action, and need no interpreter. Helm removes `<no value>` even from those.
@@ -42,7 +46,8 @@ export function tpl(text: string, context: TplContext): string {
   const values = deepCopyGoValue(context.values) as GoMap
   context.replaceValues?.(values as JsonObject)
   const dot = buildDot(values, context)
-  // The text of the chart's named templates is not available here. Only their output for `include "name" $` is.
+  // The text of the chart's named templates is not available here. Only their output for `include "name" $`
+  // is.
   const includeChartTemplate = (name: string, data: GoValue): string => {
     const output = data === dot ? context.includeTemplate?.(name) : undefined
     if (output === undefined) throw createUnsupportedError(`include of "${name}"`)
@@ -66,9 +71,13 @@ function buildDot(values: GoMap, { release, chart, kubeVersion }: TplContext): G
   }
 }
 
-/** Creates one of Helm's objects of which we know only some fields. Printing it or reading another field throws an error, which is better than wrong output. */
+/**
+ * Creates one of Helm's objects of which we know only some fields. Printing it or reading another field
+ * throws an error, which is better than wrong output.
+ */
 function createPartialObject(objectName: string, knownFields: GoMap): GoObject {
-  // A template reads `.Name` from an object's methods if it can, and from its `data` otherwise. So the known fields become methods, and any access to `data` throws.
+  // A template reads `.Name` from an object's methods if it can, and from its `data` otherwise. So the known
+  // fields become methods, and any access to `data` throws.
   const methods = Object.fromEntries(
     Object.entries(knownFields).map(([name, value]) => [name, defineGoFunction([], () => value)]),
   )

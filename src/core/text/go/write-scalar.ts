@@ -1,6 +1,7 @@
 import { isReservedWord, resolveScalar } from './resolve-scalar.ts'
 
-// Writes a string as a YAML scalar exactly as Go's library go-yaml does: with the same style (plain, quoted or block), escapes and line breaks.
+// Writes a string as a YAML scalar exactly as Go's library go-yaml does: with the same style (plain, quoted
+// or block), escapes and line breaks.
 
 type ScalarStyle = 'plain' | 'singleQuoted' | 'doubleQuoted' | 'literalBlock'
 
@@ -18,7 +19,10 @@ const maxColumn = 80
 
 /** Matches words such as `nginx`, `app.kubernetes.io/name` and `/data`. */
 const wordPattern = /^[A-Za-z_/][A-Za-z0-9_./-]*$/
-/** Longer words skip the shortcut of `isShortUnquotedWord`. This also keeps them below the limit for a key in `key: value`. */
+/**
+ * Longer words skip the shortcut of `isShortUnquotedWord`. This also keeps them below the limit for a key in
+ * `key: value`.
+ */
 const maxShortWordLength = 40
 
 /** Matches YAML 1.1 base 60 numbers such as `1:30`, which are read as strings but written with quotes. */
@@ -29,7 +33,10 @@ const lineBreakPattern = /[\n\u2028\u2029]/
 const spaceBeforeBreakPattern = / [\n\u2028\u2029]/
 const spaceAfterBreakPattern = /[\n\u2028\u2029] /
 
-/** Matches a start that YAML reads as syntax: a document marker, a special character, or `?` or `-` on its own. */
+/**
+ * Matches a start that YAML reads as syntax: a document marker, a special character, or `?` or `-` on its
+ * own.
+ */
 const syntaxAtStartPattern = /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?-](?: |$))/
 /** Matches a colon that would end a key, or a `#` that would start a comment. */
 const keyEndOrCommentPattern = /:(?: |$)| #/
@@ -64,7 +71,9 @@ export function writeScalar(text: string, position: OutputPosition): string {
   return staysOnOneLine ? text : wrapLines(text, position.column, position)
 }
 
-/** Checks quickly whether a string is certainly written as it is. Callers use it to skip `writeGoYamlString`. */
+/**
+ * Checks quickly whether a string is certainly written as it is. Callers use it to skip `writeGoYamlString`.
+ */
 export function isPlainWord(text: string): boolean {
   return text.length <= maxShortWordLength && wordPattern.test(text) && !isReservedWord(text)
 }
@@ -90,7 +99,10 @@ function hasUnprintableCharacter(text: string): boolean {
   return false
 }
 
-/** For go-yaml, the newline is printable, but tabs, other control characters, the byte order mark and everything above U+FFFF are not. */
+/**
+ * For go-yaml, the newline is printable, but tabs, other control characters, the byte order mark and
+ * everything above U+FFFF are not.
+ */
 function isPrintable(code: number): boolean {
   const isAscii = code === 0x0a || (code >= 0x20 && code <= 0x7e)
   const isBelowSurrogates = code >= 0xa0 && code < 0xd800
@@ -109,7 +121,10 @@ function writeSingleQuoted(text: string, position: OutputPosition): string {
   return `'${wrapLines(content, columnAfterQuote, position)}'`
 }
 
-/** Wraps the content of a plain or single-quoted scalar. Its own line breaks are preserved, and the line after them is indented. */
+/**
+ * Wraps the content of a plain or single-quoted scalar. Its own line breaks are preserved, and the line after
+ * them is indented.
+ */
 function wrapLines(content: string, firstColumn: number, position: OutputPosition): string {
   const indentation = ' '.repeat(position.indent)
   let output = ''
@@ -177,14 +192,17 @@ function escapeIfNeeded(character: string): string {
 
 function writeLiteralBlock(text: string, indent: number): string {
   const indentation = ' '.repeat(indent)
-  // If the text starts with white space, a parser cannot tell the indentation, so it is stated. The number is relative to the parent, and go-yaml indents each level by 2.
+  // If the text starts with white space, a parser cannot tell the indentation, so it is stated. The number is
+  // relative to the parent, and go-yaml indents each level by 2.
   const startsWithWhitespace = text.startsWith(' ') || isLineBreak(text.charAt(0))
   const indentIndicator = startsWithWhitespace ? '2' : ''
   const lines = text.replaceAll(lineContentPattern, (line) => indentation + line)
   return `|${indentIndicator}${getChompingIndicator(text)}\n${lines}`
 }
 
-/** Returns `-` if the text has no final line break, nothing if it has one after some text, and `+` otherwise. */
+/**
+ * Returns `-` if the text has no final line break, nothing if it has one after some text, and `+` otherwise.
+ */
 function getChompingIndicator(text: string): string {
   if (!isLineBreak(text.charAt(text.length - 1))) return '-'
   const endsWithEmptyLine = text.length === 1 || isLineBreak(text.charAt(text.length - 2))

@@ -1,6 +1,9 @@
 import { type Event, parseEvents, YAMLException } from 'js-yaml'
 
-// Go's YAML parser, which Helm uses, accepts two things that js-yaml rejects: brackets and quotes that continue with less indentation than their parent (formatters write a closing bracket so), and a comment directly after a quote or bracket. This file repairs such texts by inserting spaces until js-yaml can parse them, and then converts the offsets in the result back to the original text.
+// Go's YAML parser, which Helm uses, accepts two things that js-yaml rejects: brackets and quotes that
+// continue with less indentation than their parent (formatters write a closing bracket so), and a comment
+// directly after a quote or bracket. This file repairs such texts by inserting spaces until js-yaml can parse
+// them, and then converts the offsets in the result back to the original text.
 
 type ParserOptions = Parameters<typeof parseEvents>[1]
 
@@ -109,7 +112,8 @@ function repairIndentation(repairedText: RepairedText, errorOffset: number): Rep
     const lineWithSpaces = lineBeforeError.replaceAll('\t', ' ')
     return { text: text.slice(0, lineStart) + lineWithSpaces + text.slice(errorOffset), insertions }
   }
-  // If the first error is at a closing bracket, all lines that start with one are indented at once. That is harmless for a line within a string, because the value is read from the original text.
+  // If the first error is at a closing bracket, all lines that start with one are indented at once. That is
+  // harmless for a line within a string, because the value is read from the original text.
   const bracketLines = insertions.length === 0 ? findClosingBracketLines(text) : []
   if (bracketLines.some(({ bracketOffset }) => bracketOffset === errorOffset)) {
     const lineStarts = bracketLines.map((line) => line.start)

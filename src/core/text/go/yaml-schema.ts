@@ -12,7 +12,9 @@ import { setOwnProperty } from '../json.ts'
 import { decodeBase64 } from './encodings.ts'
 import { type ResolvedScalar, resolveScalar } from './resolve-scalar.ts'
 
-// Defines the js-yaml schema that builds the same values as Helm, which reads YAML with go-yaml v2 and converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a callback that adds a value returns an error message, or an empty string if all is well.
+// Defines the js-yaml schema that builds the same values as Helm, which reads YAML with go-yaml v2 and
+// converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a
+// callback that adds a value returns an error message, or an empty string if all is well.
 
 /** A map while js-yaml adds its entries. */
 interface MapBuilder {
@@ -28,7 +30,10 @@ const standardTagPrefix = 'tag:yaml.org,2002:'
 /** A tag's `identify` picks the values to write with it. This schema only reads. */
 const identifyNothing = (): boolean => false
 
-/** js-yaml options that read YAML like Helm: YAML 1.1 words, Go's numbers, the last of duplicate keys, and merge keys. */
+/**
+ * js-yaml options that read YAML like Helm: YAML 1.1 words, Go's numbers, the last of duplicate keys, and
+ * merge keys.
+ */
 export const helmYamlOptions: LoadOptions = {
   schema: FAILSAFE_SCHEMA.withTags(
     defineMapTag(`${standardTagPrefix}map`, { matchByTagPrefix: false }),
@@ -52,7 +57,11 @@ export function explainNonJsonValue(value: unknown): string {
   return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : ''
 }
 
-/** Returns js-yaml's options for maps that behave as in go-yaml 2.4 with its conversion to JSON. Keys become strings, and null, lists and maps are not valid keys. A `<<` overrides the keys before it but not those after it. Of several merged maps, the first wins. The two arguments supply the error messages. */
+/**
+ * Returns js-yaml's options for maps that behave as in go-yaml 2.4 with its conversion to JSON. Keys become
+ * strings, and null, lists and maps are not valid keys. A `<<` overrides the keys before it but not those
+ * after it. Of several merged maps, the first wins. The two arguments supply the error messages.
+ */
 export function createJsonMapOptions(
   explainInvalidKey: (key: unknown) => string,
   explainInvalidValue: (value: unknown) => string,
@@ -65,7 +74,8 @@ export function createJsonMapOptions(
       addMapEntry(builder, key, value)
       return explainInvalidValue(value)
     },
-    // js-yaml calls `has` only before it adds a merged key, and skips the key if the answer is true. That call is the only way to tell merged keys from ordinary ones.
+    // js-yaml calls `has` only before it adds a merged key, and skips the key if the answer is true. That
+    // call is the only way to tell merged keys from ordinary ones.
     has: (builder, rawKey) => {
       const key = stringifyKey(rawKey)
       builder.announcedMergeKey = key

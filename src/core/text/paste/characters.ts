@@ -6,7 +6,10 @@ import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './past
 
 /** Zero-width spaces, the byte order mark, the soft hyphen, and the marks for the direction of text. */
 const invisibleCharacter = String.raw`[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]`
-/** The zero-width joiner and non-joiner are part of some languages. So they only count at the start of a word, or after another one. */
+/**
+ * The zero-width joiner and non-joiner are part of some languages. So they only count at the start of a word,
+ * or after another one.
+ */
 const strayJoiner = String.raw`(?<=^|[\s\u200c\u200d])[\u200c\u200d]`
 const invisibleCharacterPattern = new RegExp(`${invisibleCharacter}|${strayJoiner}`, 'g')
 
@@ -37,15 +40,23 @@ const listBulletPattern = /^(?<indentation>\s*)[–—•](?=\s)/
 /** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
 const blockScalarHeaderPattern = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
 
-/** Splits `  - name: value # comment` into the indentation with list dashes, the key, the colon and the rest. */
+/**
+ * Splits `  - name: value # comment` into the indentation with list dashes, the key, the colon and the rest.
+ */
 const linePartsPattern =
   /^(?<prefix>[ \t]*(?:- +)*)(?:(?<key>[^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(?<colon>:[ \t]+|:$))?(?<rest>.*)$/
 const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/
 
 const doubleQuotes = '“”„‟″"'
-/** Matches a whole key or value in double or single quotes. Either quote may be a straight one, as in `“text"`. */
+/**
+ * Matches a whole key or value in double or single quotes. Either quote may be a straight one, as in
+ * `“text"`.
+ */
 const quotedScalarPattern = /^[“”„‟″"][^“”„‟″"]*[“”‟″"]$|^[‘’‚‛′'][^‘’‚‛′']*[‘’‛′']$/
-/** Matches each item of `[“a”, ‘b’]`. A closing quote cannot start a match, so that the text between two items is not taken for one. */
+/**
+ * Matches each item of `[“a”, ‘b’]`. A closing quote cannot start a match, so that the text between two items
+ * is not taken for one.
+ */
 const curlyQuotedItemPattern = /[“„‟″][^“”„‟″"]*[”“‟″]|[‘‚‛′][^‘’‚‛′']*[’‘‛′]/g
 
 export function removeInvisibleCharacters(lines: readonly string[]): PasteRepairResult | null {
@@ -64,7 +75,10 @@ export function replaceSpecialSpaces(lines: readonly string[]): PasteRepairResul
   )
 }
 
-/** In Terraform and commands, any special space outside of a string is an error. In YAML, it can be part of an unquoted text. */
+/**
+ * In Terraform and commands, any special space outside of a string is an error. In YAML, it can be part of an
+ * unquoted text.
+ */
 function repairSpacesInLine(line: string, previousLine: string): string {
   if (!specialSpacePattern.test(line)) return line
   if (!isTerraformOrCommand(line, previousLine))
@@ -84,7 +98,10 @@ function isTerraformOrCommand(line: string, previousLine: string): boolean {
   return isTerraform || commandPattern.test(line) || lineContinuationPattern.test(previousLine)
 }
 
-/** Replaces the curly quotes, long dashes and bullets of word processors where YAML needs straight quotes and `-`. Text within strings is kept. */
+/**
+ * Replaces the curly quotes, long dashes and bullets of word processors where YAML needs straight quotes and
+ * `-`. Text within strings is kept.
+ */
 export function replaceCurlyQuotes(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some((line) => curlyQuoteOrDashPattern.test(line))) return null
   const blockScalarLineIndices = findBlockScalarLines(lines)

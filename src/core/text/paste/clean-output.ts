@@ -44,7 +44,10 @@ export const normalizeOutputLine = (line: string): string =>
     .replaceAll(/&(quot|#34|#39|lt|gt);/g, (match, name: string) => charactersByHtmlEntity[name] ?? match)
     .replaceAll(quoteEscapePattern, '')
 
-/** Returns the lines of a text without colours, invisible characters, line numbers and code fences. A removed line stays as an empty one, so each line keeps its index. */
+/**
+ * Returns the lines of a text without colours, invisible characters, line numbers and code fences. A removed
+ * line stays as an empty one, so each line keeps its index.
+ */
 export function removePasteMarks(text: string): readonly string[] {
   let lines: readonly string[] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
   for (const step of repairSteps) {
@@ -55,7 +58,10 @@ export function removePasteMarks(text: string): readonly string[] {
   return lines
 }
 
-/** Returns the cleaned lines of an output, each at its original index. Unlike in `cleanPaste`, the text is not YAML, so commands and indentation are kept. */
+/**
+ * Returns the cleaned lines of an output, each at its original index. Unlike in `cleanPaste`, the text is not
+ * YAML, so commands and indentation are kept.
+ */
 export const cleanPastedOutput = (text: string): readonly string[] =>
   removePasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
 

@@ -37,18 +37,23 @@ const lineBreakPattern = /\r\n?|\n/
 
 /** The result of repairing a pasted text. */
 export interface CleanedPaste {
-  /** The repaired text, in which removed lines are empty, so that line numbers still refer to the pasted text. */
+  /**
+   * The repaired text, in which removed lines are empty, so that line numbers still refer to the pasted text.
+   */
   readonly text: string
   /** The repaired text to save as a file. */
   readonly file: string
   /** What was removed, replaced or restored; empty for a clean text. */
   readonly damage: readonly PasteProblem[]
-  /** Damage that only the user can repair, such as a merge conflict. If there is any, the text is unchanged. */
+  /**
+   * Damage that only the user can repair, such as a merge conflict. If there is any, the text is unchanged.
+   */
   readonly question: PasteProblem | null
 }
 
 /**
- * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost indentation.
+ * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost
+ * indentation.
  * @param knownSettings the chart's settings, whose nesting shows how the lines were indented
  */
 export function cleanPaste(text: string, knownSettings: KnownSettingsTree): CleanedPaste {
@@ -84,7 +89,10 @@ type RoundsResult =
   | { readonly lines: readonly string[]; readonly repairedProblems: readonly PasteProblem[] }
   | { readonly problemForUser: PasteProblem }
 
-/** Runs all repairs again until a round finds nothing. Stops at the first problem that only the user can resolve. */
+/**
+ * Runs all repairs again until a round finds nothing. Stops at the first problem that only the user can
+ * resolve.
+ */
 function repairInRounds(originalLines: readonly string[], repairs: readonly PasteRepair[]): RoundsResult {
   let lines = originalLines
   const repairedProblems: PasteProblem[] = []

@@ -1,6 +1,7 @@
 import { createGoError } from '../template/value.ts'
 
-// Defines the character classes of Go's regular expressions, such as `\d`, `[[:alpha:]]` and `\p{Greek}`. A class is a function that tests a code point.
+// Defines the character classes of Go's regular expressions, such as `\d`, `[[:alpha:]]` and `\p{Greek}`. A
+// class is a function that tests a code point.
 
 export type CodePointTest = (codePoint: number) => boolean
 
@@ -48,7 +49,8 @@ export function createSingleCharacterTest(character: string): CodePointTest {
 }
 
 /**
- * Creates the test for `\p{name}`, where the name is a general category such as `Lu`, or a script such as `Greek`.
+ * Creates the test for `\p{name}`, where the name is a general category such as `Lu`, or a script such as
+ * `Greek`.
  * @throws HelmError if the name is unknown
  */
 export function createUnicodeClassTest(name: string): CodePointTest {

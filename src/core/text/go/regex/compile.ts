@@ -2,7 +2,8 @@ import { createUnsupportedError } from '../template/value.ts'
 import type { CodePointTest } from './character-classes.ts'
 import type { RegexAssertion, RegexNode } from './syntax.ts'
 
-// Compiles the syntax tree of a regular expression to a program, which is a list of instructions for a matching machine (a Pike VM). An "address" is an index into that list.
+// Compiles the syntax tree of a regular expression to a program, which is a list of instructions for a
+// matching machine (a Pike VM). An "address" is an index into that list.
 
 /** Continues at both addresses. If both lead to a match, that of the preferred one wins. */
 interface SplitInstruction {
@@ -79,7 +80,10 @@ function addChoice(program: Program, options: readonly RegexNode[]): void {
   for (const jump of jumpsToEnd) jump.address = program.length
 }
 
-/** Bounded repetitions are unrolled, as in Go: `a{1,3}` becomes one `a`, and two more that each follow a split to the end. */
+/**
+ * Bounded repetitions are unrolled, as in Go: `a{1,3}` becomes one `a`, and two more that each follow a split
+ * to the end.
+ */
 function addRepetition(program: Program, { inner, min, max, isLazy }: RegexNode & { type: 'repeat' }): void {
   for (let count = 0; count < min; count++) addNode(program, inner)
   const splits = max === null ? [addLoop(program, inner)] : addOptionalCopies(program, inner, max - min)
@@ -114,7 +118,10 @@ function addOptionalCopies(
   return splits
 }
 
-/** Adds a split whose branches both lead to the next instruction. The caller redirects one of them once it knows the address. */
+/**
+ * Adds a split whose branches both lead to the next instruction. The caller redirects one of them once it
+ * knows the address.
+ */
 function addSplit(program: Program): SplitInstruction {
   const nextAddress = program.length + 1
   const split: SplitInstruction = { type: 'split', preferredAddress: nextAddress, otherAddress: nextAddress }

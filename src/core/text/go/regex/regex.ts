@@ -2,7 +2,8 @@ import { compileRegexProgram, type RegexInstruction } from './compile.ts'
 import { type ChargeSteps, getCharacterLength, type MatchOffsets, searchFirstMatch } from './search.ts'
 import { parseGoRegex } from './syntax.ts'
 
-// Regular expressions with the syntax and semantics of Go's package `regexp`, for template functions such as `regexMatch`. Unlike JavaScript's engine, this one never backtracks, so a hostile pattern cannot hang it.
+// Regular expressions with the syntax and semantics of Go's package `regexp`, for template functions such as
+// `regexMatch`. Unlike JavaScript's engine, this one never backtracks, so a hostile pattern cannot hang it.
 
 interface CompiledRegex {
   readonly program: readonly RegexInstruction[]
@@ -27,7 +28,8 @@ export class Regex {
   private readonly chargeSteps: ChargeSteps
 
   /**
-   * @param chargeSteps is told how much work a search does, and may throw to stop it; without it, there is no limit
+   * @param chargeSteps is told how much work a search does, and may throw to stop it; without it, there is no
+   *   limit
    * @throws HelmError if the pattern is invalid or too large
    */
   constructor(source: string, chargeSteps: ChargeSteps = () => undefined) {
@@ -41,7 +43,10 @@ export class Regex {
     return this.findMatch(text, 0) !== null
   }
 
-  /** Returns up to `maxCount` matches, or all if it is negative. An empty match never directly follows another match. */
+  /**
+   * Returns up to `maxCount` matches, or all if it is negative. An empty match never directly follows another
+   * match.
+   */
   findMatches(text: string, maxCount = Number.POSITIVE_INFINITY): RegexMatch[] {
     const limit = maxCount < 0 ? Number.POSITIVE_INFINITY : maxCount
     const matches: RegexMatch[] = []
@@ -59,7 +64,10 @@ export class Regex {
     return matches
   }
 
-  /** Replaces all matches. The replacement refers to groups with `$1`, `${1}` or `${name}`, and `$$` is a dollar sign. */
+  /**
+   * Replaces all matches. The replacement refers to groups with `$1`, `${1}` or `${name}`, and `$$` is a
+   * dollar sign.
+   */
   replaceAll(text: string, replacement: string): string {
     return this.replaceMatches(text, (match) => this.expandReferences(replacement, text, match))
   }

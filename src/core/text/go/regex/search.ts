@@ -1,9 +1,14 @@
 import type { RegexInstruction } from './compile.ts'
 import type { RegexAssertion } from './syntax.ts'
 
-// Runs the program of a compiled regular expression on a text (a Pike VM). Each way to match is a "thread", and all threads read the text in step, one character at a time. So the time is at most proportional to the length of the text times that of the program.
+// Runs the program of a compiled regular expression on a text (a Pike VM). Each way to match is a "thread",
+// and all threads read the text in step, one character at a time. So the time is at most proportional to the
+// length of the text times that of the program.
 
-/** The start and end of group 0 (the whole match), then those of group 1, and so on. They are undefined for a group that did not match. */
+/**
+ * The start and end of group 0 (the whole match), then those of group 1, and so on. They are undefined for a
+ * group that did not match.
+ */
 export type MatchOffsets = readonly (number | undefined)[]
 
 /** Is told how much work was done, and may throw to stop the search. */
@@ -30,7 +35,10 @@ const threadsPerStep = 4
 const maxSingleUnitCodePoint = 0xffff
 const wordCharacterPattern = /^[0-9A-Za-z_]$/
 
-/** Finds the leftmost match from an offset; of several, the one that Perl would prefer. Lists of threads are always ordered by that preference. */
+/**
+ * Finds the leftmost match from an offset; of several, the one that Perl would prefer. Lists of threads are
+ * always ordered by that preference.
+ */
 export function searchFirstMatch(
   program: readonly RegexInstruction[],
   text: string,
@@ -61,7 +69,10 @@ export function getCharacterLength(text: string, offset: number): number {
   return codePoint > maxSingleUnitCodePoint ? 2 : 1
 }
 
-/** Runs the threads until each needs a character or has matched. Of the threads that reach the same instruction, only the preferred one goes on. */
+/**
+ * Runs the threads until each needs a character or has matched. Of the threads that reach the same
+ * instruction, only the preferred one goes on.
+ */
 function followControlInstructions(search: Search, threads: readonly Thread[]): readonly Thread[] {
   const { program, text, offset, visitOffsetsByAddress } = search
   const readyThreads: Thread[] = []

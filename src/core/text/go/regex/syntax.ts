@@ -180,7 +180,10 @@ class RegexParser {
     return { type: 'character', test: this.flags.i ? createCaseInsensitiveTest(test) : test }
   }
 
-  /** Parses a group after its `(`. Returns null for one like `(?i)`, which changes the flags for the rest of the outer group. */
+  /**
+   * Parses a group after its `(`. Returns null for one like `(?i)`, which changes the flags for the rest of
+   * the outer group.
+   */
   private parseGroup(): RegexNode | null {
     if (!this.tryConsume('?')) return this.parseCapturingGroup('')
     if (this.tryConsume('P<') || this.tryConsume('<')) return this.parseCapturingGroup(this.takeUntil('>'))
@@ -208,7 +211,10 @@ class RegexParser {
     return body
   }
 
-  /** Parses an escape such as `\d`, `\p{Greek}` or `\n`, of which the character after the backslash has been taken. */
+  /**
+   * Parses an escape such as `\d`, `\p{Greek}` or `\n`, of which the character after the backslash has been
+   * taken.
+   */
   private parseEscapedClass(escapedCharacter: string): CodePointTest {
     const perlClass = perlClassesByLetter[escapedCharacter]
     if (perlClass) return perlClass
@@ -225,7 +231,10 @@ class RegexParser {
     return name.startsWith('^') ? negateCodePointTest(test) : test
   }
 
-  /** Parses an escape for one character: `\n`, `\x41`, `\x{41}`, the octal `\101`, or punctuation such as `\.`. */
+  /**
+   * Parses an escape for one character: `\n`, `\x41`, `\x{41}`, the octal `\101`, or punctuation such as
+   * `\.`.
+   */
   private parseEscapedCodePoint(escapedCharacter: string): number {
     const controlCode = controlCodesByLetter[escapedCharacter]
     if (controlCode !== undefined) return controlCode

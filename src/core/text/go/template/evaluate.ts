@@ -28,7 +28,9 @@ import type {
   BranchStatement,
 } from './syntax-tree.ts'
 
-// Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a template writes as `.`. Go has two kinds of nothing: "no value" is `undefined` here, and any field of it is no value again; nil is `null`, and reading a field of it fails.
+// Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a
+// template writes as `.`. Go has two kinds of nothing: "no value" is `undefined` here, and any field of it is
+// no value again; nil is `null`, and reading a field of it fails.
 
 /**
  * Go's option `missingkey`, which decides what reading a key that a map lacks does:
@@ -47,7 +49,9 @@ export interface Environment extends TemplateEngineServices {
   functionNamed(name: string): GoFunction | undefined
 }
 
-/** These functions read all nested values of their arguments, so the work budget is charged for each of those. */
+/**
+ * These functions read all nested values of their arguments, so the work budget is charged for each of those.
+ */
 const deeplyReadingFunctions = new Set(
   `toYaml toJson toPrettyJson toRawJson mustToYaml mustToJson mustToPrettyJson mustToRawJson deepCopy mustDeepCopy deepEqual has
   mustHas uniq mustUniq without mustWithout toString toStrings print println printf quote squote cat join sortAlpha`.split(
@@ -61,19 +65,26 @@ const rangeIntegerLimit = 100_000n
 /** How a statement ended: normally, or with `break` or `continue`. */
 type ControlFlow = 'done' | 'break' | 'continue'
 
-/** The result of the previous command of a pipeline. It is wrapped, because the value itself may be undefined. */
+/**
+ * The result of the previous command of a pipeline. It is wrapped, because the value itself may be undefined.
+ */
 interface PipedArgument {
   readonly value: GoValue
 }
 
-/** In `.name | trunc 5`, the call of `trunc` has the expression `5`, and the name as its piped, last argument. */
+/**
+ * In `.name | trunc 5`, the call of `trunc` has the expression `5`, and the name as its piped, last argument.
+ */
 interface CallArguments {
   readonly expressions: readonly Expression[]
   readonly pipedArgument: PipedArgument | null
 }
 const noArguments: CallArguments = { expressions: [], pipedArgument: null }
 
-/** Executes one template, with its own variables. Subclasses can override the protected methods to trace values. */
+/**
+ * Executes one template, with its own variables. Subclasses can override the protected methods to trace
+ * values.
+ */
 export class Evaluator {
   protected readonly environment: Environment
   private readonly scope: TemplateVariableScope
@@ -168,7 +179,10 @@ export class Evaluator {
     return 'done'
   }
 
-  /** Returns the keys and items of a `range`: a list with its indices, a map by its sorted keys, or the whole numbers below an integer. */
+  /**
+   * Returns the keys and items of a `range`: a list with its indices, a map by its sorted keys, or the whole
+   * numbers below an integer.
+   */
   protected entries(collection: GoValue): readonly (readonly [key: GoValue, item: GoValue])[] {
     const value = unwrapGoObject(collection)
     if (value === undefined || value === null) return []
@@ -351,7 +365,9 @@ export class Evaluator {
     return convertArgument(value, type)
   }
 
-  /** `or` stops at the first true value, and `and` at the first false one. Later arguments are not evaluated. */
+  /**
+   * `or` stops at the first true value, and `and` at the first false one. Later arguments are not evaluated.
+   */
   private evaluateAndOr(dot: GoValue, name: 'and' | 'or', callArguments: CallArguments): GoValue {
     if (countArguments(callArguments) === 0) {
       throw createGoError(`wrong number of args for ${name}: want at least 1 got 0`)

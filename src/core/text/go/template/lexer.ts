@@ -2,7 +2,8 @@ import { isValidCodePoint } from '../encodings.ts'
 import { trimBlankEnd } from '../line-breaks.ts'
 import { createGoError } from './value.ts'
 
-// Splits a Go template into tokens. An action is the part between `{{` and `}}`. With a "trim marker", `{{- ` removes the white space before the action, and ` -}}` that after it.
+// Splits a Go template into tokens. An action is the part between `{{` and `}}`. With a "trim marker", `{{- `
+// removes the white space before the action, and ` -}}` that after it.
 
 export type TokenKind =
   | 'text'
@@ -109,7 +110,9 @@ const charactersByEscape = new Map([
 ])
 const maxAsciiCode = 0x7f
 
-/** Splits a template into text and the tokens of its actions, with trim markers and comments already applied. */
+/**
+ * Splits a template into text and the tokens of its actions, with trim markers and comments already applied.
+ */
 export function tokenizeTemplate(source: string): Token[] {
   const tokens: Token[] = []
   let textStart = 0
@@ -215,7 +218,10 @@ function createToken(kind: TokenKind, text: string): Token {
   return text === 'nil' ? { kind: 'nil', text } : { kind, text }
 }
 
-/** Returns the content of a literal in quotes or backticks. The latter has no escapes, but loses its carriage returns. */
+/**
+ * Returns the content of a literal in quotes or backticks. The latter has no escapes, but loses its carriage
+ * returns.
+ */
 function decodeLiteral(literal: string): string {
   const quote = literal.charAt(0)
   const content = literal.slice(1, -1)

@@ -78,7 +78,10 @@ interface ArgumentCursor {
   hasExplicitIndex: boolean
 }
 
-/** Go's `Sprintf`. As in Go, a mistake is printed into the output, such as `%!d(MISSING)`. A star as width is not supported. */
+/**
+ * Go's `Sprintf`. As in Go, a mistake is printed into the output, such as `%!d(MISSING)`. A star as width is
+ * not supported.
+ */
 export function sprintf(format: string, values: readonly GoValue[]): string {
   const cursor: ArgumentCursor = { values, index: 0, hasExplicitIndex: false }
   let output = ''
@@ -138,7 +141,9 @@ function formatMap(map: GoMap, directive: Directive): string {
   return `map[${entries.join(' ')}]`
 }
 
-/** Within a list or map, nil is `<nil>` for any verb. On its own, it would be a mistake such as `%!s(<nil>)`. */
+/**
+ * Within a list or map, nil is `<nil>` for any verb. On its own, it would be a mistake such as `%!s(<nil>)`.
+ */
 function formatItem(item: GoValue, directive: Directive): string {
   return item === null || item === undefined
     ? padToWidth('<nil>', directive)

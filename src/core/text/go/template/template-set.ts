@@ -74,7 +74,10 @@ function formatFileAndLine(file: SourceFile, offset: number): string {
   return `${file.name}:${lineNumber}`
 }
 
-/** Deeper nesting is reported as unsupported, because each level takes room on JavaScript's stack. Helm itself only rejects a template that includes itself 1000 times. */
+/**
+ * Deeper nesting is reported as unsupported, because each level takes room on JavaScript's stack. Helm itself
+ * only rejects a template that includes itself 1000 times.
+ */
 const maxIncludeDepth = 400
 
 /** Optional input of a run besides its templates. */
@@ -90,7 +93,10 @@ export interface RunContext {
    * values.
    */
   evaluator?(environment: Environment, data: GoValue, file: SourceFile | null): Evaluator
-  /** Supplies the output for an `include` of a template that is not in the set. Returns undefined if it does not know the name either. */
+  /**
+   * Supplies the output for an `include` of a template that is not in the set. Returns undefined if it does
+   * not know the name either.
+   */
   named?(name: string, data: GoValue): string | undefined
 }
 

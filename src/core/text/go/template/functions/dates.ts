@@ -8,7 +8,8 @@ import {
   type TemplateEngineServices,
 } from '../value.ts'
 
-// The date functions of Helm's templates. Go describes a date format with a "layout", which shows how the reference time `Mon Jan 2 15:04:05 MST 2006` would look in it.
+// The date functions of Helm's templates. Go describes a date format with a "layout", which shows how the
+// reference time `Mon Jan 2 15:04:05 MST 2006` would look in it.
 
 const monthNames =
   'January February March April May June July August September October November December'.split(' ')

@@ -65,7 +65,10 @@ function compareValues(a: GoValue, b: GoValue): number {
 const defineComparison = (acceptsOrder: (order: number) => boolean): GoFunction =>
   defineGoFunction(['any', 'any'], ([a, b]) => acceptsOrder(compareValues(a, b)))
 
-/** This only makes `and` and `or` known to the parser. The evaluator handles them itself, because they may skip arguments. */
+/**
+ * This only makes `and` and `or` known to the parser. The evaluator handles them itself, because they may
+ * skip arguments.
+ */
 const andOrPlaceholder = defineGoFunctionWithRestArgs(['any'], 'any', ([first]) => first)
 
 /** The functions for conditions, defaults and types. */

@@ -19,7 +19,8 @@ import {
 } from '../value.ts'
 import { createGoStringList, toStringList } from './strings.ts'
 
-// The list functions of Helm's templates, which come from the Go library sprig. None changes its argument. Some return `nilList`, an empty list that is null in JSON, where sprig returns Go's nil slice.
+// The list functions of Helm's templates, which come from the Go library sprig. None changes its argument.
+// Some return `nilList`, an empty list that is null in JSON, where sprig returns Go's nil slice.
 
 /** sprig offers these a second time, under names such as `mustAppend`. */
 const namesWithMustAlias = [

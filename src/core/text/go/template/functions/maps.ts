@@ -27,7 +27,9 @@ import {
 } from '../value.ts'
 import { createGoStringList } from './strings.ts'
 
-// The map functions of Helm's templates. All come from the Go library sprig, except `index`, which is built into Go and also reads lists and strings. `set`, `unset` and the merges change their first argument, as in sprig.
+// The map functions of Helm's templates. All come from the Go library sprig, except `index`, which is built
+// into Go and also reads lists and strings. `set`, `unset` and the merges change their first argument, as in
+// sprig.
 
 interface MergeOptions {
   readonly shouldOverwrite: boolean
@@ -43,7 +45,8 @@ export const mapFunctions: GoFunctionTable = addMustPrefixedAliases(
     dict: defineGoFunctionWithRestArgs([], 'any', (_, keysAndValues) => buildMap(keysAndValues)),
     get: defineGoFunction(['map', 'string'], ([map, key]) => (Object.hasOwn(map, key) ? map[key] : '')),
     hasKey: defineGoFunction(['map', 'string'], ([map, key]) => Object.hasOwn(map, key)),
-    // Go returns keys and values in random order. They are sorted here, so that the output is always the same.
+    // Go returns keys and values in random order. They are sorted here, so that the output is always the
+    // same.
     keys: defineGoFunctionWithRestArgs([], 'map', (_, maps) =>
       createGoStringList(maps.flatMap((map) => sortGoKeys(map))),
     ),
@@ -98,7 +101,10 @@ function defineMerge({ shouldOverwrite }: Pick<MergeOptions, 'shouldOverwrite'>)
   })
 }
 
-/** Merges like the Go library mergo: it adds the keys that are missing or empty in the target. With `shouldOverwrite`, the source always wins, even with a null. Values are shared instead of copied. */
+/**
+ * Merges like the Go library mergo: it adds the keys that are missing or empty in the target. With
+ * `shouldOverwrite`, the source always wins, even with a null. Values are shared instead of copied.
+ */
 function mergeMaps(target: GoMap, source: GoMap, options: MergeOptions): void {
   const { shouldOverwrite, budget } = options
   for (const key of Object.keys(source)) {

@@ -8,7 +8,9 @@ import {
   type GoValue,
 } from '../value.ts'
 
-// The arithmetic functions of Helm's templates, which come from the Go library sprig. Its functions for floats, such as `addf`, convert their arguments to exact decimal numbers first, so that 0.1 plus 0.2 is 0.3.
+// The arithmetic functions of Helm's templates, which come from the Go library sprig. Its functions for
+// floats, such as `addf`, convert their arguments to exact decimal numbers first, so that 0.1 plus 0.2 is
+// 0.3.
 
 /** A decimal number: 1.25 has the digits 125 and 2 places. */
 interface Decimal {
@@ -34,7 +36,9 @@ function floatToDecimal(value: number): Decimal {
 
 const decimalToFloat = ({ digits, places }: Decimal): number => Number(`${digits}e-${places}`)
 
-/** Converts two floats to decimals with the same number of places: 1.5 and 0.25 yield the digits 150 and 25. */
+/**
+ * Converts two floats to decimals with the same number of places: 1.5 and 0.25 yield the digits 150 and 25.
+ */
 function alignDecimals(a: number, b: number): { digitsOfA: bigint; digitsOfB: bigint; places: number } {
   const decimalA = floatToDecimal(a)
   const decimalB = floatToDecimal(b)
@@ -76,7 +80,10 @@ function requireDivisor(value: GoValue): bigint {
   return divisor
 }
 
-/** Lists the numbers from `start` to `stop`, which is not included. The list is empty if the step leads away from it. */
+/**
+ * Lists the numbers from `start` to `stop`, which is not included. The list is empty if the step leads away
+ * from it.
+ */
 function listRange(start: number, stop: number, step: number): readonly number[] {
   const direction = Math.sign(stop - start)
   const leadsTowardsStop = step * direction > 0

@@ -1,7 +1,9 @@
 import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import { createGoError, type GoFunction, GoInt, type GoValue } from '../value.ts'
 
-// Stands in for Helm's template functions that generate random strings, keys, passwords and certificates. Helm returns new values in every run. Here they are constant placeholders in the same format, so that manifests can be compared and nobody mistakes them for working secrets.
+// Stands in for Helm's template functions that generate random strings, keys, passwords and certificates.
+// Helm returns new values in every run. Here they are constant placeholders in the same format, so that
+// manifests can be compared and nobody mistakes them for working secrets.
 
 /** This is the base64 of "Gen", so any number of repetitions is valid base64. */
 const base64Filler = 'R2Vu'
@@ -30,7 +32,10 @@ export const randomPlaceholderFunctions: GoFunctionTable = {
   htpasswd: defineGoFunction(['string', 'string'], ([user]) => `${user}:$2a$10$generated`),
 }
 
-/** Defines a function that repeats the filler up to the requested length: `randAlpha 12` yields `generatedgen`. */
+/**
+ * Defines a function that repeats the filler up to the requested length: `randAlpha 12` yields
+ * `generatedgen`.
+ */
 function defineRandomString(filler: string): GoFunction {
   return defineGoFunction(['int'], ([length], { budget }) => {
     if (length < 0) throw createGoError('negative length')

@@ -1,6 +1,7 @@
 import { defineGoFunction, type GoFunctionTable } from '../function.ts'
 
-// The functions of Helm's templates that change the naming style of a text, abbreviate it or wrap it. They come from the Go library sprig.
+// The functions of Helm's templates that change the naming style of a text, abbreviate it or wrap it. They
+// come from the Go library sprig.
 
 const ellipsis = '...'
 // An abbreviation needs room for one character besides the dots.
@@ -61,7 +62,10 @@ function abbreviateEnd(text: string, width: number): string {
   return text.slice(0, width - ellipsis.length) + ellipsis
 }
 
-/** `abbrevboth 5 10 "1234 5678 9123"` yields `...5678...`: it shows the text from an offset on, in a width that includes the dots. */
+/**
+ * `abbrevboth 5 10 "1234 5678 9123"` yields `...5678...`: it shows the text from an offset on, in a width
+ * that includes the dots.
+ */
 function abbreviateBothEnds(text: string, start: number, width: number): string {
   const minWidth = start > 0 ? minWidthWithTwoEllipses : minWidthWithOneEllipsis
   if (width < minWidth || text.length <= width) return text

@@ -43,7 +43,10 @@ function defineConstant(value: GoValue): GoFunction {
   return defineGoFunction([], () => value)
 }
 
-/** Defines a method that compares the version with its argument. The order is negative if the version is the older one. */
+/**
+ * Defines a method that compares the version with its argument. The order is negative if the version is the
+ * older one.
+ */
 function defineComparison(version: SemanticVersion, orderToResult: (order: number) => GoValue): GoFunction {
   return defineGoFunction(['any'], ([argument]) => {
     const otherVersion = argument instanceof GoObject ? versionsByObject.get(argument) : undefined

@@ -39,7 +39,9 @@ function escapeHtml(text: string): string {
   return text.replace(/["'&<>\0]/g, (character) => htmlEscapesByCharacter[character] ?? character)
 }
 
-/** Ports Go's `QueryEscape`, which escapes five more characters than JavaScript, and writes a space as `+`. */
+/**
+ * Ports Go's `QueryEscape`, which escapes five more characters than JavaScript, and writes a space as `+`.
+ */
 function escapeQuery(text: string): string {
   return encodeURIComponent(text)
     .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
