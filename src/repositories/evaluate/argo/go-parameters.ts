@@ -10,115 +10,146 @@ import { deepCopyGoValue, GoInt, type GoValue, createGoError } from '../../../co
 import { HelmError } from '../../../core/text/go/helm-error.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
-import { toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
-import { Markers, stripMarkers } from './markers.ts'
+import { type LineLocator, toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
+import { MarkedValueFactory } from './marked-values.ts'
+import { MarkerRegistry, stripMarkers } from './markers.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { MarkedValues, TracingEvaluator } from './tracing-evaluator.ts'
+import { TracingEvaluator } from './tracing-evaluator.ts'
 import { WorkBudget } from '../../../core/text/go/template/work-budget.ts'
 
-// Fills parameters into the strings of an ApplicationSet that has `goTemplate: true`. Values are "traced":
-// `at` is the file and line of a string, and `lines` locates each of its lines.
+// Renders the strings of an Argo CD ApplicationSet that has `goTemplate: true`, with the template functions
+// that Argo CD adds to Go's.
+
+/** Renders one string of an ApplicationSet with the parameters from a generator. */
+export type FillText = (template: TracedScalar, parameters: TracedMap) => TracedScalar
 
 const maxNameLength = 253
 const maxSlugInputLength = 1000
 const defaultSlugLength = 50
 
-/** Turns a text into a valid Kubernetes name, like Argo CD's `normalize`. */
-export const normalizeArgoName = (name: string): string =>
-  name
+/** These limits are enough for thousands of Applications. */
+const renderLimits = { steps: 20_000_000, outputCharacters: 64 * 1024 ** 2, stringCharacters: 1024 ** 2 }
+
+/** Matches a function that prints a whole structure, such as `toYaml` or `toPrettyJson`. */
+const serializerCallPattern = /\bto\w*(?:Yaml|Json)\b/
+
+/** The functions that ApplicationSets have besides those of the Sprig library. */
+const applicationSetFunctions: GoFunctionTable = {
+  normalize: defineGoFunction(['string'], ([name]) => normalizeArgoName(name)),
+  // It has no fixed parameters, and takes any number of arguments of any type.
+  slugify: defineGoFunctionWithRestArgs([], 'any', (_, args) => slugify(args)),
+}
+
+/**
+ * Returns a function that renders a string as a Go template. If the output may be YAML with several values,
+ * it also gets a `locateLine` that finds the origin of each.
+ */
+export function createGoTemplateFiller(missingKey: MissingKey): FillText {
+  const context = { functions: applicationSetFunctions, missingKey }
+  const sharedRun = startTemplateRun(context)
+  const toTemplateData = memoizePerObject((parameters: TracedMap) => deepCopyGoValue(toPlainJson(parameters)))
+  return (template, parameters) => {
+    const output = renderOrThrow(sharedRun, template, toTemplateData(parameters))
+    const locateLine = mayRenderSeveralValues(String(template.value))
+      ? createOutputLocator(template, parameters, output, context)
+      : undefined
+    return { ...template, value: output, locateLine }
+  }
+}
+
+function startTemplateRun(context: RunContext): TemplateRun {
+  return TemplateRun.startWithoutTemplates(new WorkBudget(renderLimits), context)
+}
+
+function renderOrThrow(run: TemplateRun, template: TracedScalar, data: GoValue): string {
+  try {
+    return run.renderPlain(String(template.value), data)
+  } catch (error) {
+    if (!(error instanceof HelmError)) throw error
+    throw new NotEvaluatedError(t`The template fails: ${error.message}`, template.location)
+  }
+}
+
+function mayRenderSeveralValues(templateText: string): boolean {
+  return templateText.includes('\n') || serializerCallPattern.test(templateText)
+}
+
+/**
+ * Returns a function that maps a position in the output to the line of the user's files that determines it.
+ * For that, the template runs again, with an invisible marker character on each parameter and on each of its
+ * own lines. Returns undefined if that run fails or gives another output.
+ */
+function createOutputLocator(
+  template: TracedScalar,
+  parameters: TracedMap,
+  expectedOutput: string,
+  context: RunContext,
+): LineLocator | undefined {
+  const markerRegistry = new MarkerRegistry()
+  const valueFactory = new MarkedValueFactory(markerRegistry)
+  const getMarkerAtOffset = createTemplateMarkerLookup(template, markerRegistry)
+  const markedRun = startTemplateRun({
+    ...context,
+    evaluator: (environment, data) =>
+      new TracingEvaluator(environment, data, valueFactory, getMarkerAtOffset),
+  })
+  try {
+    const markedOutput = markedRun.renderPlain(String(template.value), valueFactory.toMarkedData(parameters))
+    if (stripMarkers(markedOutput) !== expectedOutput) return undefined
+    return markerRegistry.createLocator(markedOutput, template.location)
+  } catch (error) {
+    if (error instanceof HelmError) return undefined
+    throw error
+  }
+}
+
+/** Returns a function that gives the marker for the line on which an offset of the template is written. */
+function createTemplateMarkerLookup(
+  template: TracedScalar,
+  markerRegistry: MarkerRegistry,
+): (offset: number) => string {
+  const { lineStarts } = indexTextPositions(String(template.value))
+  return (offset) => {
+    const lineNumber = findLineIndex(lineStarts, offset) + 1
+    const location = template.locateLine?.(lineNumber) ?? template.location
+    return markerRegistry.getTemplateLineMarker(location)
+  }
+}
+
+/** Turns a text into a valid Kubernetes name, like Argo CD's `normalize`: `_Team A` becomes `team-a`. */
+export function normalizeArgoName(name: string): string {
+  return name
     .toLowerCase()
     .replace(/[^-a-z0-9.]/g, '-')
     .slice(0, maxNameLength)
     .replace(/^[-.]+|[-.]+$/g, '')
+}
 
-/** Implements Argo CD's `slugify [MAX_LENGTH [CUT_AT_DASH]] NAME`. */
+/**
+ * Implements Argo CD's `slugify [MAX_LENGTH [CUT_AT_DASH]] NAME`. For example,
+ * `slugify 10 true "Fix/Login Page"` is `fix-login`.
+ */
 function slugify(args: readonly GoValue[]): string {
   const name = args.at(-1)
-  const [size, cutsAtDash] = args
   if (typeof name !== 'string') throw createGoError('slugify needs a string')
-  const slug = name
+  const [maxLengthArgument, cutAtDashArgument] = args.slice(0, -1)
+  const maxLength = maxLengthArgument instanceof GoInt ? Number(maxLengthArgument.value) : defaultSlugLength
+  const slug = toSlug(name)
+  if (slug.length <= maxLength) return slug
+
+  const truncatedSlug = slug.slice(0, maxLength)
+  const isCutInsideWord = slug.charAt(maxLength) !== '-'
+  const lastDashOffset = truncatedSlug.lastIndexOf('-')
+  const shouldDropPartialWord = cutAtDashArgument === true && isCutInsideWord && lastDashOffset > 0
+  return shouldDropPartialWord ? truncatedSlug.slice(0, lastDashOffset) : truncatedSlug
+}
+
+/** Turns `Fix/Login Page!` into `fix-login-page`. */
+function toSlug(name: string): string {
+  return name
     .slice(0, maxSlugInputLength)
     .toLowerCase()
     .replace(/[^a-z0-9_-]+/g, '-')
     .replace(/-{2,}/g, '-')
     .replace(/^[-_]+|[-_]+$/g, '')
-  const maxLength = size instanceof GoInt ? Number(size.value) : defaultSlugLength
-  if (slug.length <= maxLength) return slug
-  const truncated = slug.slice(0, maxLength)
-  const endsInsideWord = slug.charAt(maxLength) !== '-'
-  const lastDash = truncated.lastIndexOf('-')
-  return cutsAtDash === true && endsInsideWord && lastDash > 0 ? truncated.slice(0, lastDash) : truncated
-}
-
-/** Functions that ApplicationSets have besides those of Sprig. */
-const applicationSetFunctions: GoFunctionTable = {
-  normalize: defineGoFunction(['string'], ([name]) => normalizeArgoName(name)),
-  slugify: defineGoFunctionWithRestArgs([], 'any', (_, args) => slugify(args)),
-}
-
-/** Fills parameters into a string. */
-export type FillText = (scalar: TracedScalar, parameters: TracedMap) => TracedScalar
-
-/** These limits are enough for thousands of Applications. */
-const limits = { steps: 20_000_000, outputCharacters: 64 * 1024 ** 2, stringCharacters: 1024 ** 2 }
-
-/**
- * Returns a function that renders a string as a Go template. If the output contains several values, each is
- * traced to its own line.
- */
-export function createGoTemplateFiller(missingKey: MissingKey): FillText {
-  const context = { functions: applicationSetFunctions, missingKey }
-  const plainRun = TemplateRun.startWithoutTemplates(new WorkBudget(limits), context)
-  const toTemplateData = memoizePerObject((parameters: TracedMap) => deepCopyGoValue(toPlainJson(parameters)))
-  return (scalar, parameters) => {
-    const text = String(scalar.value)
-    const value = fillText(plainRun, text, toTemplateData(parameters), scalar)
-    // The output may be YAML with several values if the template has several lines, or calls `toYaml` or
-    // `toJson`.
-    const hasValues = text.includes('\n') || /\bto\w*(?:Yaml|Json)\b/.test(text)
-    return {
-      ...scalar,
-      value,
-      locateLine: hasValues ? traceOutputLines(scalar, parameters, value, context) : undefined,
-    }
-  }
-}
-
-function fillText(run: TemplateRun, text: string, data: GoValue, { location }: TracedScalar): string {
-  try {
-    return run.renderPlain(text, data)
-  } catch (error) {
-    if (error instanceof HelmError)
-      throw new NotEvaluatedError(t`The template fails: ${error.message}`, location)
-    throw error
-  }
-}
-
-/**
- * Finds the line that determines each part of an output. For that, the template runs again with an invisible
- * marker on each value. Returns undefined if that run gives another output.
- */
-function traceOutputLines(
-  { value: template, location, locateLine }: TracedScalar,
-  parameters: TracedMap,
-  expectedOutput: string,
-  context: RunContext,
-): TracedScalar['locateLine'] {
-  const text = String(template)
-  const { lineStarts } = indexTextPositions(text)
-  const markers = new Markers()
-  const values = new MarkedValues(markers)
-  const getMarker = (offset: number): string =>
-    markers.getMarker(locateLine?.(findLineIndex(lineStarts, offset) + 1) ?? location, 'template')
-  const tracedRun = TemplateRun.startWithoutTemplates(new WorkBudget(limits), {
-    ...context,
-    evaluator: (environment, data) => new TracingEvaluator(environment, data, values, getMarker),
-  })
-  try {
-    const output = tracedRun.renderPlain(text, values.mark(parameters))
-    return stripMarkers(output) === expectedOutput ? markers.createLocator(output, location) : undefined
-  } catch (error) {
-    if (error instanceof HelmError) return undefined
-    throw error
-  }
 }

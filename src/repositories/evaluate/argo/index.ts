@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { InstalledContent } from '../traced-cluster.ts'
+import type { InstalledContent, RepositoryGap } from '../traced-cluster.ts'
 import { isKind, type Repository, formatObjectTitle } from '../repository.ts'
 import {
   type FileLine,
@@ -12,8 +12,20 @@ import { installApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
 import { type NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import { guessApplicationFiles, guessInstalledPaths } from './possible-files.ts'
+import { memoizePerObject } from '../../../core/text/once-for.ts'
 
 // The entry point for evaluating Argo CD's Applications and ApplicationSets.
+
+/** The content that one Application installs, and its destination. */
+export interface SyncedApplication extends InstalledContent {
+  readonly application: TracedMap
+  /** The address or name of the host cluster, or null for the one in which Argo CD runs. */
+  readonly server: string | null
+  readonly namespace: TracedString | null
+}
+
+/** Matches the name `in-cluster` and the address `https://kubernetes.default.svc`. */
+const argoOwnClusterPattern = /^in-cluster$|\/\/kubernetes\.default\.svc\b/
 
 export const isApplicationSet = (object: TracedValue): boolean =>
   isKind(object, 'argoproj.io', 'ApplicationSet')
@@ -21,60 +33,78 @@ export const isApplicationSet = (object: TracedValue): boolean =>
 export const isArgoObject = (object: TracedValue): boolean =>
   isKind(object, 'argoproj.io', 'Application') || isApplicationSet(object)
 
-/** The content that one Application installs, and its destination. */
-export interface SyncedApplication extends InstalledContent {
-  readonly application: TracedMap
-  /** The host cluster, or null for the one in which Argo CD runs. */
-  readonly server: string | null
-  readonly namespace: TracedString | null
+/**
+ * Returns what an Application, or each Application of an ApplicationSet, installs, and adds the files and
+ * charts involved to `installedPaths`. A part that cannot be evaluated is reported to the repository as a
+ * gap.
+ */
+export function syncApplications(
+  argoObject: TracedMap,
+  repository: Repository,
+  installedPaths: Set<string>,
+): readonly SyncedApplication[] {
+  const reportError = createErrorReporter(argoObject, repository)
+  const { applications, problems: generatorErrors } = isApplicationSet(argoObject)
+    ? generateApplications(argoObject, repository)
+    : { applications: [argoObject], problems: [] }
+  for (const error of generatorErrors) reportError(error)
+  if (generatorErrors.length > 0) {
+    // Without these guesses, the folders of Applications that we could not generate would count as separate
+    // installations.
+    for (const filePath of guessInstalledPaths(argoObject, repository)) installedPaths.add(filePath)
+  }
+  return applications.map((application) => ({
+    ...installApplication(application, { repository, installedPaths }, reportError),
+    application,
+    server: readHostCluster(application),
+    namespace: getTracedString(application, ['spec', 'destination', 'namespace']),
+  }))
 }
 
 /**
- * Returns what an Application, or each Application of an ApplicationSet, installs. Parts that cannot be
- * evaluated are reported.
- * @param paths receives the files and charts that they install
+ * Returns a function that reports an error as a gap, both in the file that causes it and in the file of the
+ * Application or ApplicationSet.
  */
-export function syncApplications(
-  object: TracedMap,
+function createErrorReporter(
+  argoObject: TracedMap,
   repository: Repository,
-  paths: Set<string>,
-): readonly SyncedApplication[] {
-  let affectedFiles: readonly string[] | null = null
-  // A problem is reported in the file that causes it, and in the file of the Application.
-  const report = (problem: NotEvaluatedError): void => {
-    const { message, location } = problem
-    // An object that only needs something outside of the folder may still be correct.
-    const outOfReachDetails = problem instanceof EvaluatorLimitationError && {
-      isOurLimitation: true,
-      expectedRepositoryUrl: problem.expectedRepositoryUrl,
-    }
-    const title = formatObjectTitle(object)
-    affectedFiles ??= guessApplicationFiles(object, repository)
-    const files = affectedFiles
-    const reportAt = (at: FileLine, reason: string): void =>
-      repository.reportGap({ ...at, ...outOfReachDetails, usedFiles: files, reason })
-    reportAt(location ?? object.location, t`${title} is not fully evaluated. ${message}`)
-    if (location && location.file !== object.location.file)
-      reportAt(object.location, t`${title} is not fully evaluated because of ${location.file}.`)
+): (error: NotEvaluatedError) => void {
+  // Guessing the files counts towards the work budget, so it happens only once, at the first error.
+  const guessUsedFilesOnce = memoizePerObject((object: TracedMap) =>
+    guessApplicationFiles(object, repository),
+  )
+  return (error) => {
+    const title = formatObjectTitle(argoObject)
+    const sharedFields = { ...getLimitationFields(error), usedFiles: guessUsedFilesOnce(argoObject) }
+    const errorLocation: FileLine = error.location ?? argoObject.location
+    repository.reportGap({
+      ...errorLocation,
+      ...sharedFields,
+      reason: t`${title} is not fully evaluated. ${error.message}`,
+    })
+    if (errorLocation.file === argoObject.location.file) return
+    repository.reportGap({
+      ...argoObject.location,
+      ...sharedFields,
+      reason: t`${title} is not fully evaluated because of ${errorLocation.file}.`,
+    })
   }
-  const { applications, problems } = isApplicationSet(object)
-    ? generateApplications(object, repository)
-    : { applications: [object], problems: [] }
-  for (const problem of problems) report(problem)
-  // Without these guesses, the folders of Applications that we could not generate would count as separate
-  // installations.
-  if (problems.length > 0) for (const path of guessInstalledPaths(object, repository)) paths.add(path)
-  return applications.map((application) => {
-    const [server, name, namespace = null] = ['server', 'name', 'namespace'].map((field) =>
-      getTracedString(application, ['spec', 'destination', field]),
-    )
-    const target = (server ?? name)?.value ?? 'in-cluster'
-    const isArgoCdCluster = /^in-cluster$|\/\/kubernetes\.default\.svc\b/.test(target)
-    return {
-      ...installApplication(application, { repository, installedPaths: paths }, report),
-      application,
-      server: isArgoCdCluster ? null : target,
-      namespace,
-    }
-  })
+}
+
+/**
+ * Returns the fields that mark a gap as no fault of the user, for example because a file is outside of the
+ * opened folder.
+ */
+function getLimitationFields(
+  error: NotEvaluatedError,
+): Pick<RepositoryGap, 'isOurLimitation' | 'expectedRepositoryUrl'> {
+  if (!(error instanceof EvaluatorLimitationError)) return {}
+  return { isOurLimitation: true, expectedRepositoryUrl: error.expectedRepositoryUrl }
+}
+
+function readHostCluster(application: TracedMap): string | null {
+  const address = getTracedString(application, ['spec', 'destination', 'server'])
+  const name = getTracedString(application, ['spec', 'destination', 'name'])
+  const hostCluster = (address ?? name)?.value ?? 'in-cluster'
+  return argoOwnClusterPattern.test(hostCluster) ? null : hostCluster
 }

@@ -2,37 +2,38 @@ import { type TracedCluster, type InstalledContent, toVersionOrRangeFields } fro
 import type { Repository } from '../repository.ts'
 import { isTracedMap } from '../traced.ts'
 import { renderRepositoryChart } from './render-chart.ts'
-import {
-  findVclusterDependencies,
-  findChartCopyVersion,
-  openRepositoryChart,
-  type RepositoryChart,
-} from './repository-chart.ts'
+import { findChartCopyVersion, openRepositoryChart, type RepositoryChart } from './repository-chart.ts'
+import { findVclusterDependencies } from './vcluster-dependencies.ts'
+
+// Works out what Helm installs for a chart that is stored in the repository. That chart may be a copy of
+// vCluster's chart, have vCluster as a dependency, or render objects that install virtual clusters.
 
 /**
- * Returns what Helm installs for a chart that is stored in the repository. That chart may be a copy of
- * vCluster's chart, have vCluster as a dependency, or render objects that install virtual clusters.
- * @param release the release with the values of its user, as if the chart were that of vCluster
- * @param chart the chart with all values, if other files replace its `values.yaml`
- * @throws NotEvaluatedError
+ * Returns the virtual clusters and the other objects that the chart in `folder` installs.
+ * @param baseCluster the release name, namespace and values that the installer passes to Helm. Each virtual
+ *   cluster in the result is a copy of it, with its own version and values.
+ * @param chartWithCustomValues the chart with its final values. Without it, they are the chart's
+ *   `values.yaml` with the values of `baseCluster` on top.
+ * @throws NotEvaluatedError if Helm rejects the chart
  */
 export function installRepositoryChart(
   repository: Repository,
   folder: string,
-  release: TracedCluster,
-  chart?: RepositoryChart,
+  baseCluster: TracedCluster,
+  chartWithCustomValues?: RepositoryChart,
 ): InstalledContent {
-  const versionOfCopy = findChartCopyVersion(repository, folder)
-  if (versionOfCopy)
-    return { clusters: [{ ...release, ...toVersionOrRangeFields(versionOfCopy) }], objects: [] }
-  const openedChart = chart ?? openRepositoryChart(repository, folder, release.values)
-  return {
-    clusters: findVclusterDependencies(openedChart, repository).map(({ version, values, wrapperChart }) => ({
-      ...release,
-      ...toVersionOrRangeFields(version),
-      values,
-      wrapperChart,
-    })),
-    objects: renderRepositoryChart(repository, openedChart, release).filter(isTracedMap),
+  const vclusterCopyVersion = findChartCopyVersion(repository, folder)
+  if (vclusterCopyVersion) {
+    const cluster = { ...baseCluster, ...toVersionOrRangeFields(vclusterCopyVersion) }
+    return { clusters: [cluster], objects: [] }
   }
+  const chart = chartWithCustomValues ?? openRepositoryChart(repository, folder, baseCluster.values)
+  const clusters = findVclusterDependencies(repository, chart).map(({ version, values, wrapperChart }) => ({
+    ...baseCluster,
+    ...toVersionOrRangeFields(version),
+    values,
+    wrapperChart,
+  }))
+  const objects = renderRepositoryChart(repository, chart, baseCluster).filter(isTracedMap)
+  return { clusters, objects }
 }

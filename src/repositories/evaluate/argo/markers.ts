@@ -3,20 +3,80 @@ import type { FileLine, LineLocator } from '../traced.ts'
 
 // Traces the output of a Go template back to the user's files. The template runs with "markers": Unicode
 // characters for private use, which are appended to values and to lines of the template. In the output, each
-// marker stands for the file and line that determine the text before it.
+// marker stands for the location (file and line) that determines the text before it.
 
-/** Lines of the template and lines with a value get their markers from separate ranges. */
-const firstCodePoints = { template: 0xf0000, value: 0x100000 } as const
-/** The size of each of Unicode's two ranges for private use. */
+/** A marker stands either for a line of the template, or for the line on which a value is set. */
+type MarkerKind = 'template' | 'value'
+
+interface PositionedMarker {
+  readonly marker: string
+  /** Where the marker is in its line, if no marker counts as a column. */
+  readonly column: number
+}
+
+/** Each kind of marker uses one of Unicode's two ranges for private use. */
+const firstCodePointByKind = { template: 0xf0000, value: 0x100000 } as const
+/** The size of each of these ranges. */
 const maxMarkersPerKind = 0xfffe
 const markerPattern = /[\u{f0000}-\u{10ffff}]/gu
 /** Matches the last visible character of each line. */
 const lineEndPattern = /[^\s](?=[^\S\n]*(?:\n|$))/gu
 
-/** The place of values that no file contains, such as the path of a folder. They have no marker. */
+/** The location of values that no file contains, such as the path of a folder. They have no marker. */
 export const noFileLine: FileLine = { file: '', line: 0 }
 
-/** A scalar in a template, with the marker of its line. */
+/** Hands out the markers for one run of templates, and remembers the location that each stands for. */
+export class MarkerRegistry {
+  /** The index of a location is the offset of its marker from the first code point of its kind. */
+  private readonly locationsByKind: Record<MarkerKind, FileLine[]> = { template: [], value: [] }
+  private readonly markerByKey = new Map<string, string>()
+
+  getTemplateLineMarker(location: FileLine): string {
+    return this.getOrCreateMarker(location, 'template')
+  }
+
+  getValueLineMarker(location: FileLine): string {
+    return this.getOrCreateMarker(location, 'value')
+  }
+
+  /**
+   * Returns a function that maps a position in the output, counted without markers, to a location in the
+   * user's files.
+   */
+  createLocator(markedOutput: string, defaultLocation: FileLine): LineLocator {
+    const markersByLine = listMarkersByLine(markedOutput)
+    const lastLineMarkers = markersByLine.at(-1) ?? []
+    return (lineNumber, startColumn = 0, endColumn = Infinity) => {
+      const lineMarkers = markersByLine[lineNumber - 1] ?? lastLineMarkers
+      const marker = chooseMarkerForColumns(lineMarkers, startColumn, endColumn)
+      if (marker === undefined) return defaultLocation
+      return this.findLocation(marker) ?? defaultLocation
+    }
+  }
+
+  /** Returns an empty string for `noFileLine`, and once all markers of the kind are used up. */
+  private getOrCreateMarker({ file, line }: FileLine, kind: MarkerKind): string {
+    if (file === noFileLine.file) return ''
+    const key = `${kind} ${line} ${file}`
+    const existingMarker = this.markerByKey.get(key)
+    if (existingMarker !== undefined) return existingMarker
+
+    const locations = this.locationsByKind[kind]
+    if (locations.length >= maxMarkersPerKind) return ''
+    const marker = String.fromCodePoint(firstCodePointByKind[kind] + locations.length)
+    locations.push({ file, line })
+    this.markerByKey.set(key, marker)
+    return marker
+  }
+
+  private findLocation(marker: string): FileLine | undefined {
+    const kind = isValueMarker(marker) ? 'value' : 'template'
+    const codePoint = marker.codePointAt(0) ?? 0
+    return this.locationsByKind[kind][codePoint - firstCodePointByKind[kind]]
+  }
+}
+
+/** A scalar in the data of a template, with a marker that is appended only when the scalar is printed. */
 export class MarkedValue extends GoObject {
   readonly marker: string
 
@@ -30,99 +90,84 @@ export const stripMarkers = (text: string): string => text.replace(markerPattern
 
 export const hasMarker = (text: string): boolean => text.search(markerPattern) >= 0
 
-/** Adds a marker to each line that has none. */
-export const markLines = (text: string, marker: string): string =>
-  text
+/** Appends the same marker to each line that has visible text and no marker yet. */
+export function markUnmarkedLines(text: string, marker: string): string {
+  return text
     .split('\n')
-    .map((line) => (hasMarker(line) ? line : line.replace(lineEndPattern, `$&${marker}`)))
+    .map((lineText) => (hasMarker(lineText) ? lineText : markLinesByOffset(lineText, () => marker)))
     .join('\n')
-
-/** Adds a marker to each line with visible text. `markerAt` receives the offset of its last character. */
-export const markTemplateText = (text: string, markerAt: (offset: number) => string): string =>
-  text.replace(lineEndPattern, (lastCharacter, offset: number) => lastCharacter + markerAt(offset))
-
-const isValueMarker = (marker: string): boolean => (marker.codePointAt(0) ?? 0) >= firstCodePoints.value
-
-/** The markers of one run of templates, and the lines that they stand for. */
-export class Markers {
-  private readonly places = { template: [] as FileLine[], value: [] as FileLine[] }
-  private readonly markerByKey = new Map<string, string>()
-
-  /**
-   * Returns the marker for a line. It is empty for `noFileLine`, and if there are too many different lines.
-   */
-  getMarker({ file, line }: FileLine, kind: keyof typeof firstCodePoints): string {
-    if (file === noFileLine.file) return ''
-    const key = `${kind} ${line} ${file}`
-    let marker = this.markerByKey.get(key)
-    if (marker === undefined) {
-      const places = this.places[kind]
-      marker =
-        places.length < maxMarkersPerKind ? String.fromCodePoint(firstCodePoints[kind] + places.length) : ''
-      if (marker) places.push({ file, line })
-      this.markerByKey.set(key, marker)
-    }
-    return marker
-  }
-
-  /**
-   * Picks the marker that determines a text: the last marker of a value, or else the last one of the
-   * template.
-   */
-  pickMarker(text: string): string {
-    const textMarkers = text.match(markerPattern) ?? []
-    return textMarkers.findLast(isValueMarker) ?? textMarkers.at(-1) ?? ''
-  }
-
-  /** Returns the line that a marker stands for. */
-  resolveMarker(marker: string): FileLine | undefined {
-    const code = marker.codePointAt(0) ?? 0
-    return code >= firstCodePoints.value
-      ? this.places.value[code - firstCodePoints.value]
-      : this.places.template[code - firstCodePoints.template]
-  }
-
-  /**
-   * Returns a function that maps a position in the output, with its markers removed, to a line of the user's
-   * files.
-   */
-  createLocator(output: string, defaultLine: FileLine): LineLocator {
-    let lastMarkers: ReturnType<typeof listLineMarkers> = []
-    const markersByLine = output.split('\n').map((line) => {
-      // A line without a marker continues the one before.
-      const lineMarkers = listLineMarkers(line)
-      if (lineMarkers.length > 0) lastMarkers = lineMarkers
-      return lastMarkers
-    })
-    return (line, start = 0, end = Infinity) => {
-      const lineMarkers = markersByLine[line - 1] ?? lastMarkers
-      const markersInRange = lineMarkers.filter(({ column }) => column > start && column <= end)
-      // The marker of template text is at the end of that text, which may be far behind a value in braces.
-      const bestMatch =
-        markersInRange.findLast(({ marker }) => isValueMarker(marker)) ??
-        lineMarkers.find(({ column }) => column > start) ??
-        lineMarkers.at(-1)
-      return (bestMatch && this.resolveMarker(bestMatch.marker)) ?? defaultLine
-    }
-  }
 }
 
-/** Lists the markers of a line, each with its column in the line without markers. */
-const listLineMarkers = (line: string): readonly { readonly marker: string; readonly column: number }[] =>
-  [...line.matchAll(markerPattern)].map(({ 0: marker, index }, precedingCount) => ({
-    marker,
-    column: index - precedingCount * marker.length,
-  }))
+/** Appends to each line with visible text the marker for the offset of its last visible character. */
+export function markLinesByOffset(text: string, getMarkerAtOffset: (offset: number) => string): string {
+  return text.replace(
+    lineEndPattern,
+    (lastCharacter, offset: number) => lastCharacter + getMarkerAtOffset(offset),
+  )
+}
 
-/** Finds the first marker in a value, at any depth. Returns an empty string if there is none. */
-export function findFirstMarker(value: GoValue, runMarkers: Markers): string {
+/**
+ * Returns the marker that represents a text: its last marker of a value, or else its last marker of the
+ * template, or else an empty string.
+ */
+export function findMarkerInText(text: string): string {
+  const markers = text.match(markerPattern) ?? []
+  return markers.findLast(isValueMarker) ?? markers.at(-1) ?? ''
+}
+
+/** Returns the marker of the first marked scalar in a value, at any depth, or else an empty string. */
+export function findMarkerInValue(value: GoValue): string {
   if (value instanceof MarkedValue) return value.marker
-  if (typeof value === 'string') return runMarkers.pickMarker(value)
+  if (typeof value === 'string') return findMarkerInText(value)
   if (!isGoList(value) && !isGoMap(value)) return ''
   const items = isGoList(value) ? value : Object.values(value)
   for (const item of items) {
-    const marker = findFirstMarker(item, runMarkers)
+    const marker = findMarkerInValue(item)
     if (marker) return marker
   }
   return ''
+}
+
+function isValueMarker(marker: string): boolean {
+  return (marker.codePointAt(0) ?? 0) >= firstCodePointByKind.value
+}
+
+/** Lists the markers of each line. A line without markers gets those of the line before it. */
+function listMarkersByLine(markedOutput: string): readonly (readonly PositionedMarker[])[] {
+  const markersByLine: (readonly PositionedMarker[])[] = []
+  for (const lineText of markedOutput.split('\n')) {
+    const lineMarkers = listLineMarkers(lineText)
+    const previousMarkers = markersByLine.at(-1) ?? []
+    markersByLine.push(lineMarkers.length > 0 ? lineMarkers : previousMarkers)
+  }
+  return markersByLine
+}
+
+function listLineMarkers(lineText: string): readonly PositionedMarker[] {
+  const markers: PositionedMarker[] = []
+  let lengthOfEarlierMarkers = 0
+  for (const match of lineText.matchAll(markerPattern)) {
+    const [marker] = match
+    markers.push({ marker, column: match.index - lengthOfEarlierMarkers })
+    lengthOfEarlierMarkers += marker.length
+  }
+  return markers
+}
+
+/**
+ * Chooses the marker that determines some columns of a line. A marker follows its text, so if no value is
+ * printed in these columns, the next marker counts, even one beyond `endColumn`.
+ */
+function chooseMarkerForColumns(
+  lineMarkers: readonly PositionedMarker[],
+  startColumn: number,
+  endColumn: number,
+): string | undefined {
+  const markersAfterStart = lineMarkers.filter(({ column }) => column > startColumn)
+  const valueInColumns = markersAfterStart.findLast(
+    ({ marker, column }) => column <= endColumn && isValueMarker(marker),
+  )
+  if (valueInColumns) return valueInColumns.marker
+  const [nextMarker] = markersAfterStart
+  return (nextMarker ?? lineMarkers.at(-1))?.marker
 }

@@ -7,6 +7,7 @@ import {
   mapScalarsAndKeys,
   getStringOrEmpty,
   getStringList,
+  type FileLine,
   type TracedValue,
   type TracedMap,
   type TracedScalar,
@@ -14,101 +15,144 @@ import {
 import { createGoTemplateFiller, type FillText } from './go-parameters.ts'
 import { noFileLine } from './markers.ts'
 
-// Values here are "traced": the `at` of each is the file and line that the user must edit to change it, or
-// `noFileLine` if there is none.
+// Renders the `{{…}}` templates in an Argo CD ApplicationSet with the parameters from one of its generators.
+// The `location` of each rendered value is the file and line that the user must edit to change it.
 
-/** Fills the parameters of a generator into the strings of an ApplicationSet. */
 export interface ParameterTemplates {
-  /** Whether the ApplicationSet uses Go templates, as opposed to plain `{{name}}` replacements. */
+  /** If this is false, the ApplicationSet uses plain `{{name}}` replacements. */
   readonly isGo: boolean
-  /** @throws NotEvaluatedError if a template fails */
+  /**
+   * Renders each string and each key in a tree.
+   * @throws NotEvaluatedError if a template fails
+   */
   fill<T extends TracedValue>(node: T, parameters: TracedMap): T
 }
 
+const openingBraces = '{{'
+const closingBraces = '}}'
+
+/** Matches a string that consists of one parameter, such as `{{ .cluster.name }}` or `{{name}}`. */
+const singleParameterPattern = /^\{\{-?\s*\.?(?<name>[^\s{}|()"]+)\s*-?\}\}$/
+/** Matches each name in a template action, such as `.path.basename` or `path[0]`. */
+const parameterNamePattern = /\.?(?<name>[A-Za-z_][\w.[\]-]*)/g
+
+/** Creates the renderer for the template syntax and options that an ApplicationSet has chosen. */
 export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
-  const isGo = isTracedTrue(applicationSet, ['spec', 'goTemplate'])
-  const untraceSharedParameters = createParameterUntracer(countReferences(applicationSet))
-  const fillText: FillText = isGo
+  const hasGoSyntax = isTracedTrue(applicationSet, ['spec', 'goTemplate'])
+  const renderString: FillText = hasGoSyntax
     ? createGoTemplateFiller(readMissingKeyOption(applicationSet))
-    : fillPlainTemplate
-  const fillScalar = (scalar: TracedScalar, parameters: TracedMap): TracedScalar => {
-    if (typeof scalar.value !== 'string' || !scalar.value.includes('{{')) return scalar
-    const tracedParameters = untraceSharedParameters(parameters)
-    // A string that consists of one parameter, such as `{{ .name }}`, gets the line of that parameter.
-    const [, name = ''] = /^\{\{-?\s*\.?([^\s{}|()"]+)\s*-?\}\}$/.exec(scalar.value) ?? []
-    const parameter = isGo
-      ? getTracedValue(tracedParameters, name.split('.'))
-      : tracedParameters.entries.get(name)
-    const at = name && parameter && parameter.location !== noFileLine ? parameter.location : scalar.location
-    return { ...fillText(scalar, tracedParameters), location: at }
+    : replacePlainParameters
+  const findParameter = hasGoSyntax ? findNestedParameter : findFlatParameter
+  const useCountsByName = countParameterUses(applicationSet)
+  const prepareParameters = memoizePerObject((parameters: TracedMap) =>
+    clearSharedLocations(parameters, useCountsByName),
+  )
+
+  const renderScalar = (scalar: TracedScalar, generatorParameters: TracedMap): TracedScalar => {
+    if (typeof scalar.value !== 'string' || !scalar.value.includes(openingBraces)) return scalar
+    const parameters = prepareParameters(generatorParameters)
+    // A string that consists of one parameter is changed on the line of that parameter.
+    const { name } = singleParameterPattern.exec(scalar.value)?.groups ?? {}
+    const singleParameter = name === undefined ? undefined : findParameter(parameters, name)
+    const location = getEditableLocation(singleParameter) ?? scalar.location
+    return { ...renderString(scalar, parameters), location }
   }
-  const fill = (node: TracedValue, parameters: TracedMap): TracedValue =>
-    mapScalarsAndKeys(
-      node,
-      (scalar) => fillScalar(scalar, parameters),
-      (key) => String(fillScalar(key, parameters).value),
-    )
-  return { isGo, fill: (node, parameters) => fill(node, parameters) as typeof node }
+  const renderTree = (node: TracedValue, parameters: TracedMap): TracedValue => {
+    const renderValue = (scalar: TracedScalar) => renderScalar(scalar, parameters)
+    const renderKey = (key: TracedScalar) => String(renderScalar(key, parameters).value)
+    return mapScalarsAndKeys(node, renderValue, renderKey)
+  }
+  return { isGo: hasGoSyntax, fill: (node, parameters) => renderTree(node, parameters) as typeof node }
 }
 
-/**
- * Reads how a Go template treats a missing key. The last option wins, and `invalid` is another name for the
- * default.
- */
+/** In a Go template, `cluster.name` is a path into nested maps. */
+function findNestedParameter(parameters: TracedMap, name: string): TracedValue | undefined {
+  return getTracedValue(parameters, name.split('.'))
+}
+
+/** In a plain template, `cluster.name` is one key. */
+function findFlatParameter(parameters: TracedMap, name: string): TracedValue | undefined {
+  return parameters.entries.get(name)
+}
+
+function getEditableLocation(parameter: TracedValue | undefined): FileLine | undefined {
+  return parameter?.location === noFileLine ? undefined : parameter?.location
+}
+
+/** Reads how a Go template treats a missing key. The last option wins. */
 function readMissingKeyOption(applicationSet: TracedMap): MissingKey {
   const option = getStringList(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
   if (option === 'missingkey=error') return 'error'
-  return option === 'missingkey=zero' ? 'zero' : 'default'
+  if (option === 'missingkey=zero') return 'zero'
+  // This includes `missingkey=invalid`, which is Go's other name for the default.
+  return 'default'
 }
 
 /** Counts how often the templates of an ApplicationSet use each name. */
-function countReferences(applicationSet: TracedMap): ReadonlyMap<string, number> {
-  const useCounts = new Map<string, number>()
+function countParameterUses(applicationSet: TracedMap): ReadonlyMap<string, number> {
+  const useCountsByName = new Map<string, number>()
   for (const [, leaf] of walkTracedLeaves(applicationSet)) {
-    for (const textAfterBraces of getStringOrEmpty(leaf, []).split('{{').slice(1)) {
-      const [action = ''] = textAfterBraces.split('}}')
-      // Matches a name such as `.path.basename` or `path[0]`, without its leading dot.
-      for (const [, name = ''] of action.matchAll(/\.?([A-Za-z_][\w.[\]-]*)/g))
-        useCounts.set(name, (useCounts.get(name) ?? 0) + 1)
+    for (const name of listNamesInActions(getStringOrEmpty(leaf, []))) {
+      useCountsByName.set(name, (useCountsByName.get(name) ?? 0) + 1)
     }
   }
-  return useCounts
+  return useCountsByName
+}
+
+/** Lists `team` and `path.basename` for `{{ .team }}-{{ .path.basename }}`. */
+function listNamesInActions(text: string): readonly string[] {
+  const textsAfterBraces = text.split(openingBraces).slice(1)
+  return textsAfterBraces.flatMap((textAfterBraces) => {
+    const [action = ''] = textAfterBraces.split(closingBraces)
+    return [...action.matchAll(parameterNamePattern)].map((match) => match.groups?.['name'] ?? '')
+  })
 }
 
 /**
- * Returns a function that removes the file and line from each parameter that the templates use more than
- * once. Such a parameter determines several values, so to change only one of them, the user must edit the
+ * Removes the location from each parameter that the templates use more than once, and from everything below
+ * it. Such a parameter determines several values, so to change only one of them, the user must edit the
  * template's line.
  */
-function createParameterUntracer(
-  useCounts: ReadonlyMap<string, number>,
-): (parameters: TracedMap) => TracedMap {
-  const visit = (node: TracedValue, path: string, isShared: boolean): TracedValue => {
-    const losesLine = isShared || (useCounts.get(path) ?? 0) > 1
-    const at = losesLine ? noFileLine : node.location
-    if (node.kind === 'scalar') return { ...node, location: at }
-    if (node.kind === 'list')
-      return { ...node, location: at, items: node.items.map((item) => visit(item, path, losesLine)) }
-    const entries = [...node.entries].map(
-      ([key, item]) => [key, visit(item, path ? `${path}.${key}` : key, losesLine)] as const,
-    )
-    return { ...node, location: at, entries: new Map(entries) }
+function clearSharedLocations(
+  parameters: TracedMap,
+  useCountsByName: ReadonlyMap<string, number>,
+): TracedMap {
+  const copyNode = (
+    node: TracedValue,
+    { name, isParentShared }: { name: string; isParentShared: boolean },
+  ): TracedValue => {
+    const isShared = isParentShared || (useCountsByName.get(name) ?? 0) > 1
+    const location = isShared ? noFileLine : node.location
+    if (node.kind === 'scalar') return { ...node, location }
+    if (node.kind === 'list') {
+      const items = node.items.map((item) => copyNode(item, { name, isParentShared: isShared }))
+      return { ...node, location, items }
+    }
+    const entries = new Map<string, TracedValue>()
+    for (const [key, child] of node.entries) {
+      const childName = name ? `${name}.${key}` : key
+      entries.set(key, copyNode(child, { name: childName, isParentShared: isShared }))
+    }
+    return { ...node, location, entries }
   }
-  return memoizePerObject((parameters: TracedMap) => visit(parameters, '', false) as TracedMap)
+  return copyNode(parameters, { name: '', isParentShared: false }) as TracedMap
 }
 
-/** Fills a string without `goTemplate`: names in braces are replaced, and unknown ones stay. */
-function fillPlainTemplate(scalar: TracedScalar, parameters: TracedMap): TracedScalar {
-  const text = String(scalar.value)
+/** Renders a string without `goTemplate`: each `{{name}}` is replaced, and unknown names stay as they are. */
+function replacePlainParameters(template: TracedScalar, parameters: TracedMap): TracedScalar {
+  let remainingText = String(template.value)
   let output = ''
-  let offset = 0
-  for (;;) {
-    const start = text.indexOf('{{', offset)
-    const end = start < 0 ? -1 : text.indexOf('}}', start + 2)
-    if (end < 0) return { ...scalar, value: output + text.slice(offset) }
-    const value = parameters.entries.get(text.slice(start + 2, end).trim())
-    output += text.slice(offset, start)
-    output += value?.kind === 'scalar' ? String(value.value) : text.slice(start, end + 2)
-    offset = end + 2
+  while (remainingText.includes(openingBraces)) {
+    const actionStart = remainingText.indexOf(openingBraces)
+    const nameStart = actionStart + openingBraces.length
+    const nameEnd = remainingText.indexOf(closingBraces, nameStart)
+    if (nameEnd < 0) break
+    const actionEnd = nameEnd + closingBraces.length
+    const parameter = findFlatParameter(parameters, remainingText.slice(nameStart, nameEnd).trim())
+    output += remainingText.slice(0, actionStart)
+    output +=
+      parameter?.kind === 'scalar' ? String(parameter.value) : remainingText.slice(actionStart, actionEnd)
+    remainingText = remainingText.slice(actionEnd)
   }
+  return { ...template, value: output + remainingText }
 }

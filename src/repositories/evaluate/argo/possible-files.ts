@@ -15,81 +15,110 @@ import { listLocalSubcharts } from './repository-chart.ts'
 // Guesses which files an Argo CD Application or ApplicationSet uses when we cannot evaluate it. Each template
 // parameter in its paths is treated as a wildcard.
 
-const listSources = (object: TracedMap): readonly TracedMap[] =>
-  listApplicationSources(getTracedMap(object, ['spec', 'template']) ?? object)
+/** For the limit on the work for a repository, this many files count as one step. */
+const filesPerWorkStep = 10
 
+/** Matches a template parameter, such as `{{ .name }}`. */
+const templateParameterPattern = /\{\{[^{}]*\}\}/g
+/** Matches the brackets, braces and backslashes that have a meaning in a glob. */
+const globSyntaxPattern = /[[\]{}\\]/g
 /**
- * Each `{{…}}` becomes `*`. Other characters with a meaning in patterns become `?`, which matches any
- * character.
+ * Matches the `$values/` in `$values/team.yaml`, also after a plugin's scheme such as `secrets://`. A name
+ * that starts with `ARGOCD_` is a variable instead.
  */
-const replaceParametersWithWildcards = (path: string): string =>
-  path.replaceAll(/\{\{[^{}]*\}\}/g, '*').replaceAll(/[[\]{}\\]/g, '?')
-
+const sourceRefPrefixPattern = /^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//
 /**
- * Lists the paths that a pattern matches. A pattern of only wildcards would match everything, so it is
- * ignored.
+ * Matches `$ARGOCD_APP_NAME`, and `$?ARGOCD_APP_NAME?`, which is what `toGlob` makes of `${ARGOCD_APP_NAME}`.
  */
-const matchSpecificPattern = (
-  repository: Repository,
-  pattern: string,
-  style: 'files' | 'folders',
-): readonly string[] =>
-  /[^*./]/.test(pattern) ? tryMatchPaths(repository, toNormalizedPath(pattern), style) : []
+const argoVariableInGlobPattern = /\$\??ARGOCD_\w+\??/g
+/** Matches the `[0].path` at the end of a field such as `git.files[0].path`. */
+const itemPathSuffixPattern = /\[\d+\]\.path$/
+/** Matches any character except a star, a dot and a slash. */
+const specificCharacterPattern = /[^*./]/
 
-const listSourceFolders = (source: TracedMap, repository: Repository): readonly string[] =>
-  matchSpecificPattern(
-    repository,
-    replaceParametersWithWildcards(getStringOrEmpty(source, ['path'])),
-    'folders',
-  )
-
-/**
- * Lists the paths that an ApplicationSet might install when we cannot evaluate its generators. These must not
- * be reported as separate virtual clusters.
- */
-export const guessInstalledPaths = (applicationSet: TracedMap, repository: Repository): readonly string[] =>
-  listSources(applicationSet)
-    .flatMap((source) => listSourceFolders(source, repository))
+/** Lists the folders that an ApplicationSet might install, and the paths directly in them. */
+export function guessInstalledPaths(applicationSet: TracedMap, repository: Repository): readonly string[] {
+  return listSources(applicationSet)
+    .flatMap((source) => guessSourceFolders(source, repository))
     .flatMap((folder) => [folder, ...repository.listFolder(folder)])
+}
 
 /**
  * Lists the files that an Application or ApplicationSet might read: its own, those of its generators, its
- * values files and its source folders.
+ * values files and those in its source folders.
  */
-export function guessApplicationFiles(object: TracedMap, repository: Repository): readonly string[] {
-  const listGeneratorPaths = (field: 'directories' | 'files'): readonly string[] =>
-    getTracedItems(object, ['spec', 'generators'])
-      .flatMap((generator) => [...walkTracedLeaves(generator)])
-      // Keep leaves such as `git.files[0].path`, also inside a matrix or merge.
-      .filter(([path]) => path.replace(/\[\d+\]\.path$/, '').endsWith(`git.${field}`))
-      .map(([, leaf]) => toNormalizedPath(replaceParametersWithWildcards(getStringOrEmpty(leaf, []))))
-      .flatMap((pattern) => tryMatchPaths(repository, pattern, field === 'files' ? 'files' : 'folders'))
-  const sources = listSources(object)
-  const folders = new Set([
-    ...sources.flatMap((source) => listSourceFolders(source, repository)),
-    ...listGeneratorPaths('directories'),
-  ])
-  for (const folder of folders) for (const chart of listLocalSubcharts(repository, folder)) folders.add(chart)
-  const files = [
-    object.location.file,
-    ...listGeneratorPaths('files'),
-    ...sources.flatMap((source) => guessValueFiles(source, repository)),
-    ...[...folders].flatMap((folder) => listFilesRecursively(repository, folder)),
+export function guessApplicationFiles(argoObject: TracedMap, repository: Repository): readonly string[] {
+  const sources = listSources(argoObject)
+  const sourceFolders = sources.flatMap((source) => guessSourceFolders(source, repository))
+  const generatorFolders = listGitGeneratorGlobs(argoObject, 'directories').flatMap((glob) =>
+    tryMatchPaths(repository, glob, 'folders'),
+  )
+  const folders = addSubchartFolders([...sourceFolders, ...generatorFolders], repository)
+  const filePaths = [
+    argoObject.location.file,
+    ...listGitGeneratorGlobs(argoObject, 'files').flatMap((glob) => tryMatchPaths(repository, glob, 'files')),
+    ...sources.flatMap((source) => guessValuesFiles(source, repository)),
+    ...folders.flatMap((folder) => listFilesRecursively(repository, folder)),
   ]
-  // This counts towards the limit on the work for a repository: ten files as much as one object.
-  repository.chargeWorkBudget(Math.ceil(files.length / 10))
-  return [...new Set(files)]
+  repository.chargeWorkBudget(Math.ceil(filePaths.length / filesPerWorkStep))
+  return [...new Set(filePaths)]
 }
 
-function guessValueFiles(source: TracedMap, repository: Repository): readonly string[] {
-  const folder = getTracedString(source, ['path'])?.value
+/** Lists the sources of an Application, or of the template in an ApplicationSet. */
+function listSources(argoObject: TracedMap): readonly TracedMap[] {
+  return listApplicationSources(getTracedMap(argoObject, ['spec', 'template']) ?? argoObject)
+}
+
+function guessSourceFolders(source: TracedMap, repository: Repository): readonly string[] {
+  const glob = toGlob(getStringOrEmpty(source, ['path']))
+  return isSpecificGlob(glob) ? tryMatchPaths(repository, toNormalizedPath(glob), 'folders') : []
+}
+
+/** Lists the globs in one field of all git generators, including those inside a `matrix` or `merge`. */
+function listGitGeneratorGlobs(argoObject: TracedMap, gitField: 'directories' | 'files'): readonly string[] {
+  const globs: string[] = []
+  for (const generator of getTracedItems(argoObject, ['spec', 'generators'])) {
+    for (const [dottedField, leaf] of walkTracedLeaves(generator)) {
+      const isInGitField = dottedField.replace(itemPathSuffixPattern, '').endsWith(`git.${gitField}`)
+      if (isInGitField) globs.push(toNormalizedPath(toGlob(getStringOrEmpty(leaf, []))))
+    }
+  }
+  return globs
+}
+
+/** Returns the folders together with those of their subcharts, at any depth. */
+function addSubchartFolders(folders: readonly string[], repository: Repository): readonly string[] {
+  const allFolders = new Set(folders)
+  // The loop also visits the folders that it adds.
+  for (const folder of allFolders) {
+    for (const subchartFolder of listLocalSubcharts(repository, folder)) allFolders.add(subchartFolder)
+  }
+  return [...allFolders]
+}
+
+function guessValuesFiles(source: TracedMap, repository: Repository): readonly string[] {
+  const chartFolder = getTracedString(source, ['path'])?.value
   return getStringList(source, ['helm', 'valueFiles']).flatMap((entry) => {
     // `$values/team.yaml` starts at the root of another source, so it becomes `/team.yaml`.
-    const path = entry.replace(/^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//, '/')
-    if (!path.startsWith('/') && folder === undefined) return []
-    const pattern = replaceParametersWithWildcards(path.startsWith('/') ? path : `${folder}/${path}`)
-    // A variable such as `${ARGOCD_APP_NAME}`, whose braces are `?` by now, is a wildcard too. In the style
-    // `files`, wildcards also match slashes, which a parameter can contain.
-    return matchSpecificPattern(repository, pattern.replaceAll(/\$\??ARGOCD_\w+\??/g, '*'), 'files')
+    const filePath = entry.replace(sourceRefPrefixPattern, '/')
+    const isRelative = !filePath.startsWith('/')
+    if (isRelative && chartFolder === undefined) return []
+    const fullPath = isRelative ? `${chartFolder}/${filePath}` : filePath
+    const glob = toGlob(fullPath).replaceAll(argoVariableInGlobPattern, '*')
+    // In a search for files, wildcards also match slashes, which a parameter can contain.
+    return isSpecificGlob(glob) ? tryMatchPaths(repository, toNormalizedPath(glob), 'files') : []
   })
+}
+
+/**
+ * Turns `teams/{{ .name }}.yaml` into `teams/*.yaml`. Brackets, braces and backslashes become `?`, which
+ * matches any character.
+ */
+function toGlob(pathTemplate: string): string {
+  return pathTemplate.replaceAll(templateParameterPattern, '*').replaceAll(globSyntaxPattern, '?')
+}
+
+/** A glob of only stars, dots and slashes would match everything, so it is no use as a guess. */
+function isSpecificGlob(glob: string): boolean {
+  return specificCharacterPattern.test(glob)
 }

@@ -18,6 +18,7 @@ import type { TracedCluster } from '../traced-cluster.ts'
 import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
 import { parseTracedYaml } from '../read-traced.ts'
 import {
+  createTracedMap,
   getTracedValue,
   type FileLine,
   type LineLocator,
@@ -25,7 +26,7 @@ import {
   type TracedValue,
   traceJson,
 } from '../traced.ts'
-import { Markers, stripMarkers } from './markers.ts'
+import { MarkerRegistry, stripMarkers } from './markers.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
   canInstallClusters,
@@ -33,17 +34,32 @@ import {
   packRepositoryChart,
   type RepositoryChart,
 } from './repository-chart.ts'
-import { MarkedValues, TracingEvaluator } from './tracing-evaluator.ts'
+import { MarkedValueFactory } from './marked-values.ts'
+import { TracingEvaluator } from './tracing-evaluator.ts'
 import { defaultRenderLimits, WorkBudget } from '../../../core/text/go/template/work-budget.ts'
 
 // Renders a Helm chart of the repository, to find the Applications and releases that it creates. The
-// templates run twice: normally for the output, and with invisible markers on the values, to find the file
-// and line behind each part of it.
+// templates run twice: normally for the output, and then with an invisible marker character on each value, to
+// find the file and line behind each part of that output.
 
-type Release = Pick<TracedCluster, 'name' | 'namespace'>
+type ReleaseIdentity = Pick<TracedCluster, 'name' | 'namespace'>
 
-/** Rendering a chart counts as much as this many objects towards the limit on the work for a repository. */
-const workPerChart = 100
+interface RenderInput {
+  readonly chart: PackedChart
+  readonly folder: string
+  readonly release: ReleaseIdentity
+}
+
+/** The result of the run with markers. */
+interface MarkedRendering {
+  readonly markerRegistry: MarkerRegistry
+  readonly outputsByTemplateName: ReadonlyMap<string, string>
+}
+
+/** Rendering a chart counts as this many steps towards the limit on the work for a repository. */
+const workStepsPerChart = 100
+
+const getLineStarts = memoizePerObject(({ text }: SourceFile) => indexTextPositions(text).lineStarts)
 
 /**
  * Returns the documents that a chart renders, or none if it cannot install virtual clusters. Each value has
@@ -52,131 +68,157 @@ const workPerChart = 100
  */
 export function renderRepositoryChart(
   repository: Repository,
-  { folder, values }: RepositoryChart,
-  release: Release,
+  chart: RepositoryChart,
+  release: ReleaseIdentity,
 ): readonly TracedValue[] {
+  const { folder } = chart
+  const chartYamlPath = toNormalizedPath(folder, 'Chart.yaml')
   if (!isChartFolder(repository, folder))
-    throw new NotEvaluatedError(t`${toNormalizedPath(folder, 'Chart.yaml')} is not in this repository.`)
+    throw new NotEvaluatedError(t`${chartYamlPath} is not in this repository.`)
   if (!canInstallClusters(repository, folder)) return []
-  repository.chargeWorkBudget(workPerChart)
+  repository.chargeWorkBudget(workStepsPerChart)
   try {
-    const chart = packRepositoryChart(repository, folder)
-    const resolved = resolveChartValues(chart, toPlainJson(values))
-    const outputs = runPlain(resolved.chart, resolved.values, release)
-    const locatorFactories = runTraced(
-      resolved.chart,
-      copyLines(resolved.values, values, release.name.location),
-      release,
-      folder,
-    )
-    return outputs.flatMap(({ source, text }) => {
-      const start = { file: toRepositoryPath(source, chart, folder), line: 1 }
-      const result = parseTracedYaml(text, locatorFactories.get(source)?.(text) ?? (() => start))
-      // An output that is only too long for us may be valid.
-      const ErrorClass =
-        text.length > inputLimits.textCharacters ? EvaluatorLimitationError : NotEvaluatedError
-      if (!result.ok)
-        throw new ErrorClass(t`${start.file} renders invalid YAML: ${result.message}`, result.location)
-      return result.documents
-    })
+    return renderDocuments(repository, chart, release)
   } catch (error) {
     if (error instanceof NotEvaluatedError || error instanceof TooMuchWorkError) throw error
-    throw new NotEvaluatedError(
-      t`Helm rejects the chart in ${folder || '.'}: ${convertToRenderFailure(error).message}`,
-      {
-        file: toNormalizedPath(folder, 'Chart.yaml'),
-        line: 1,
-      },
-    )
-  }
-}
-
-/**
- * Returns no output if the run with markers fails. The values are then still right, and only lack their exact
- * lines.
- */
-function tryRendering(run: () => readonly TemplateOutput[]): readonly TemplateOutput[] {
-  try {
-    return run()
-  } catch (error) {
-    convertToRenderFailure(error) // Rethrows errors that are not Helm's.
-    return []
-  }
-}
-
-/** Returns the path of a template in the repository. `source` starts with the name of the chart. */
-const toRepositoryPath = (source: string, { name }: PackedChart, folder: string): string =>
-  toNormalizedPath(folder, source.slice(name.length + 1))
-
-const getLineStarts = memoizePerObject(({ text }: SourceFile) => indexTextPositions(text).lineStarts)
-
-const createReleaseObject = ({ name, namespace }: Release) =>
-  buildHelmReleaseObject({ name: name.value, namespace: namespace?.value ?? 'default', isUpgrade: false })
-
-function runPlain(chart: PackedChart, values: Json, release: Release): readonly TemplateOutput[] {
-  const Release = createReleaseObject(release)
-  const context = { budget: new WorkBudget(defaultRenderLimits) }
-  return runTemplates(
-    chart,
-    { Values: deepCopyGoValue(values) as GoMap, Release },
-    defaultKubeVersion,
-    context,
-  )
-}
-
-/**
- * Runs the templates with markers. For each template, returns a function that gives the locator for its
- * lines, provided that the markers have not changed its output.
- */
-function runTraced(
-  chart: PackedChart,
-  values: TracedValue,
-  { name, namespace }: Release,
-  folder: string,
-): ReadonlyMap<string, (expectedOutput: string) => LineLocator | undefined> {
-  const markers = new Markers()
-  const markedValues = new MarkedValues(markers)
-  const createMarkerLookup = (file: SourceFile) => (offset: number) => {
-    const line = findLineIndex(getLineStarts(file), offset) + 1
-    return markers.getMarker({ file: toRepositoryPath(file.name, chart, folder), line }, 'template')
-  }
-  const Release = {
-    ...createReleaseObject({ name, namespace }),
-    Name: markedValues.mark(name),
-    ...(namespace && { Namespace: markedValues.mark(namespace) }),
-  }
-  const run = (): readonly TemplateOutput[] =>
-    runTemplates(chart, { Values: markedValues.mark(values) as GoMap, Release }, defaultKubeVersion, {
-      budget: new WorkBudget(defaultRenderLimits),
-      evaluator: (environment, data, file) =>
-        new TracingEvaluator(environment, data, markedValues, file && createMarkerLookup(file)),
+    const { message } = convertToRenderFailure(error)
+    throw new NotEvaluatedError(t`Helm rejects the chart in ${folder || '.'}: ${message}`, {
+      file: chartYamlPath,
+      line: 1,
     })
-  return new Map(
-    tryRendering(run).map(({ source, text }) => [
-      source,
-      (expectedOutput) =>
-        stripMarkers(text) === expectedOutput
-          ? markers.createLocator(text, { file: toRepositoryPath(source, chart, folder), line: 1 })
-          : undefined,
-    ]),
+  }
+}
+
+function renderDocuments(
+  repository: Repository,
+  { folder, values: tracedValues }: RepositoryChart,
+  release: ReleaseIdentity,
+): readonly TracedValue[] {
+  const { chart, values: effectiveValues } = resolveChartValues(
+    packRepositoryChart(repository, folder),
+    toPlainJson(tracedValues),
   )
+  const input: RenderInput = { chart, folder, release }
+  const outputs = renderWithoutMarkers(input, effectiveValues)
+  const locatedValues = addLocations(effectiveValues, tracedValues, release.name.location)
+  const markedRendering = renderWithMarkers(input, locatedValues)
+  return outputs.flatMap((output) => {
+    const templateFilePath = toRepositoryPath(output.source, input)
+    const locate = createOutputLocator(output, templateFilePath, markedRendering)
+    return parseOutput(output.text, templateFilePath, locate)
+  })
+}
+
+function renderWithoutMarkers({ chart, release }: RenderInput, values: Json): readonly TemplateOutput[] {
+  const templateData = { Values: deepCopyGoValue(values) as GoMap, Release: createReleaseObject(release) }
+  return runTemplates(chart, templateData, defaultKubeVersion, {
+    budget: new WorkBudget(defaultRenderLimits),
+  })
 }
 
 /**
- * Gives each part of a value the line that the same path has in `tracedValue`. A part that it lacks, such as
- * a default of a subchart, gets the line of its parent.
+ * Has no outputs if the templates fail with markers. The documents are then still right, and only lack their
+ * exact lines.
  */
-function copyLines(value: Json, tracedValue: TracedValue | undefined, defaultLine: FileLine): TracedValue {
-  const at = tracedValue?.location ?? defaultLine
-  if (value === null || typeof value !== 'object') return traceJson(value, at)
+function renderWithMarkers(input: RenderInput, values: TracedValue): MarkedRendering {
+  const markerRegistry = new MarkerRegistry()
+  try {
+    const outputs = runMarkedTemplates(input, values, markerRegistry)
+    return {
+      markerRegistry,
+      outputsByTemplateName: new Map(outputs.map(({ source, text }) => [source, text])),
+    }
+  } catch (error) {
+    // The failure itself is not needed, but converting it throws again if it is a bug of ours.
+    convertToRenderFailure(error)
+    return { markerRegistry, outputsByTemplateName: new Map() }
+  }
+}
+
+function runMarkedTemplates(
+  input: RenderInput,
+  values: TracedValue,
+  markerRegistry: MarkerRegistry,
+): readonly TemplateOutput[] {
+  const valueFactory = new MarkedValueFactory(markerRegistry)
+  const releaseObject = createMarkedReleaseObject(input.release, valueFactory)
+  const templateData = { Values: valueFactory.toMarkedData(values) as GoMap, Release: releaseObject }
+  const getTemplateMarker = (template: SourceFile, offset: number): string => {
+    const line = findLineIndex(getLineStarts(template), offset) + 1
+    return markerRegistry.getTemplateLineMarker({ file: toRepositoryPath(template.name, input), line })
+  }
+  return runTemplates(input.chart, templateData, defaultKubeVersion, {
+    budget: new WorkBudget(defaultRenderLimits),
+    evaluator: (environment, data, template) => {
+      const getMarkerAtOffset = template ? (offset: number) => getTemplateMarker(template, offset) : null
+      return new TracingEvaluator(environment, data, valueFactory, getMarkerAtOffset)
+    },
+  })
+}
+
+/** Creates what templates see as `.Release`. */
+function createReleaseObject({ name, namespace }: ReleaseIdentity): GoMap {
+  return buildHelmReleaseObject({
+    name: name.value,
+    namespace: namespace?.value ?? 'default',
+    isUpgrade: false,
+  })
+}
+
+function createMarkedReleaseObject(release: ReleaseIdentity, valueFactory: MarkedValueFactory): GoMap {
+  const releaseObject = { ...createReleaseObject(release), Name: valueFactory.toMarkedData(release.name) }
+  if (!release.namespace) return releaseObject
+  return { ...releaseObject, Namespace: valueFactory.toMarkedData(release.namespace) }
+}
+
+/**
+ * Returns a function that finds the origin of each position in an output. If the markers have changed that
+ * output, everything is located on the first line of the template.
+ */
+function createOutputLocator(
+  output: TemplateOutput,
+  templateFilePath: string,
+  { markerRegistry, outputsByTemplateName }: MarkedRendering,
+): LineLocator {
+  const templateStart = { file: templateFilePath, line: 1 }
+  const markedText = outputsByTemplateName.get(output.source)
+  const areMarkersUsable = markedText !== undefined && stripMarkers(markedText) === output.text
+  return areMarkersUsable ? markerRegistry.createLocator(markedText, templateStart) : () => templateStart
+}
+
+function parseOutput(text: string, templateFilePath: string, locate: LineLocator): readonly TracedValue[] {
+  const result = parseTracedYaml(text, locate)
+  if (result.ok) return result.documents
+  const reason = t`${templateFilePath} renders invalid YAML: ${result.message}`
+  // We do not parse very long texts, although Helm may accept them.
+  if (text.length > inputLimits.textCharacters) throw new EvaluatorLimitationError(reason, result.location)
+  throw new NotEvaluatedError(reason, result.location)
+}
+
+/** Turns Helm's name for a template, `CHART/templates/app.yaml`, into `FOLDER/templates/app.yaml`. */
+function toRepositoryPath(templateName: string, { chart, folder }: RenderInput): string {
+  return toNormalizedPath(folder, templateName.slice(`${chart.name}/`.length))
+}
+
+/**
+ * Gives each part of a value the location that the same path has in `tracedValue`. A part that is not in
+ * there, such as a default of a subchart, gets the location of its parent.
+ */
+function addLocations(
+  value: Json,
+  tracedValue: TracedValue | undefined,
+  parentLocation: FileLine,
+): TracedValue {
+  const location = tracedValue?.location ?? parentLocation
+  if (value === null || typeof value !== 'object') return traceJson(value, location)
+  const locateChild = (child: Json, key: string): TracedValue =>
+    addLocations(child, getTracedValue(tracedValue, [key]), location)
   if (Array.isArray(value)) {
-    const items = value.map((item: Json, index) =>
-      copyLines(item, getTracedValue(tracedValue, [String(index)]), at),
-    )
-    return { kind: 'list', items, location: at }
+    const items = value.map((item: Json, index) => locateChild(item, String(index)))
+    return { kind: 'list', items, location }
   }
   const entries = Object.entries(value as Readonly<Record<string, Json>>).map(
-    ([key, item]) => [key, copyLines(item, getTracedValue(tracedValue, [key]), at)] as const,
+    ([key, child]) => [key, locateChild(child, key)] as const,
   )
-  return { kind: 'map', entries: new Map(entries), location: at }
+  return createTracedMap(location, entries)
 }

@@ -3,45 +3,58 @@ import {
   getTracedItems,
   getTracedMap,
   getStringOrEmpty,
-  getTracedString,
   getStringList,
   type TracedMap,
+  type TracedValue,
 } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 
+// Evaluates a Kubernetes label selector. An ApplicationSet uses one to filter the results of a generator,
+// whose parameters then count as labels.
+
+type LabelTest = (labels: TracedMap) => boolean
+
+/** `labelValue` is undefined if the label is missing. */
+type Operator = (labelValue: string | undefined, listedValues: readonly string[]) => boolean
+
+const operatorsByName = new Map<string, Operator>([
+  ['In', (labelValue, listedValues) => labelValue !== undefined && listedValues.includes(labelValue)],
+  ['NotIn', (labelValue, listedValues) => labelValue === undefined || !listedValues.includes(labelValue)],
+  ['Exists', (labelValue) => labelValue !== undefined],
+  ['DoesNotExist', (labelValue) => labelValue === undefined],
+])
+
 /**
- * Returns a function that tests the flattened parameters of an ApplicationSet's generator against a
- * Kubernetes label selector.
+ * Returns a function that checks whether a flat map of labels fulfils all `matchLabels` and
+ * `matchExpressions` of a selector.
+ * @throws NotEvaluatedError if an operator is unknown
  */
-export function compileLabelSelector(selector: TracedMap): (labels: TracedMap) => boolean {
-  const requiredLabels = [...(getTracedMap(selector, ['matchLabels'])?.entries ?? [])].map(
-    ([key, value]) => [key, getTracedString(value, [])?.value] as const,
+export function compileLabelSelector(selector: TracedMap): LabelTest {
+  const matchLabels = getTracedMap(selector, ['matchLabels'])
+  const requiredKeys = [...(matchLabels?.entries.keys() ?? [])]
+  const equalityTests = requiredKeys.map((key) =>
+    compileEqualityTest(key, getStringOrEmpty(selector, ['matchLabels', key])),
   )
-  const expressions = getTracedItems(selector, ['matchExpressions']).map((expression) => ({
-    key: getStringOrEmpty(expression, ['key']),
-    operator: getStringOrEmpty(expression, ['operator']),
-    values: getStringList(expression, ['values']),
-    at: expression.location,
-  }))
-  const invalidExpression = expressions.find(({ operator }) => !Object.hasOwn(operators, operator))
-  if (invalidExpression)
-    throw new NotEvaluatedError(
-      t`The selector has an unknown operator ${invalidExpression.operator}.`,
-      invalidExpression.at,
-    )
-  return (labels) =>
-    requiredLabels.every(([key, value]) => getTracedString(labels, [key])?.value === value) &&
-    expressions.every(({ key, operator, values }) => {
-      const label = labels.entries.get(key)
-      return operators[operator]?.(label && getStringOrEmpty(label, []), values)
-    })
+  const expressionTests = getTracedItems(selector, ['matchExpressions']).map(compileExpression)
+  const tests = [...equalityTests, ...expressionTests]
+  return (labels) => tests.every((test) => test(labels))
 }
 
-type Operator = (label: string | undefined, values: readonly string[]) => boolean
+/** A missing label counts as empty here. */
+function compileEqualityTest(key: string, requiredValue: string): LabelTest {
+  return (labels) => getStringOrEmpty(labels, [key]) === requiredValue
+}
 
-const operators: Readonly<Record<string, Operator>> = {
-  In: (label, values) => label !== undefined && values.includes(label),
-  NotIn: (label, values) => label === undefined || !values.includes(label),
-  Exists: (label) => label !== undefined,
-  DoesNotExist: (label) => label === undefined,
+/** Compiles an item such as `{ key: env, operator: In, values: [prod] }`. */
+function compileExpression(expression: TracedValue): LabelTest {
+  const key = getStringOrEmpty(expression, ['key'])
+  const operatorName = getStringOrEmpty(expression, ['operator'])
+  const listedValues = getStringList(expression, ['values'])
+  const operator = operatorsByName.get(operatorName)
+  if (!operator)
+    throw new NotEvaluatedError(t`The selector has an unknown operator ${operatorName}.`, expression.location)
+  return (labels) => {
+    const labelValue = labels.entries.has(key) ? getStringOrEmpty(labels, [key]) : undefined
+    return operator(labelValue, listedValues)
+  }
 }

@@ -5,28 +5,43 @@ import {
   type GoFunction,
   type GoMap,
   type GoValue,
-  GoObject,
   isGoList,
   isGoMap,
-  createGoMap,
   type ParameterType,
 } from '../../../core/text/go/template/value.ts'
-import { parseTracedYaml } from '../read-traced.ts'
-import type { FileLine, TracedValue, TracedMap } from '../traced.ts'
 import {
-  findFirstMarker,
+  markAllScalars,
+  type MarkedValueFactory,
+  markSerializedValue,
+  unmarkDeeply,
+  unmarkScalar,
+  unwrapMarkedValue,
+} from './marked-values.ts'
+import {
+  findMarkerInText,
+  findMarkerInValue,
   hasMarker,
-  markLines,
   MarkedValue,
-  type Markers,
-  markTemplateText,
+  markLinesByOffset,
+  markUnmarkedLines,
   stripMarkers,
 } from './markers.ts'
 import type { TextStatement } from '../../../core/text/go/template/syntax-tree.ts'
 
 // Runs a Go template so that its output can be traced back to the user's files. Each value, and each line of
-// the template, gets a "marker": an invisible character that stands for a file and line. The work here is to
-// carry the markers through template functions without changing their results.
+// the template, gets a "marker": an invisible character that stands for a file and line. A scalar is wrapped
+// in a `MarkedValue` until it is printed; from then on, its marker is a character in the text.
+
+/** Returns the marker for the line on which an offset of the template is written. */
+type TemplateMarkerLookup = (offset: number) => string
+
+/** A call of a template function, with arguments that may be marked. */
+interface FunctionCall {
+  readonly name: string
+  readonly args: readonly unknown[]
+  /** Calls the real function with these or other arguments. */
+  readonly invoke: (args: readonly unknown[]) => GoValue
+}
 
 const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
@@ -35,202 +50,164 @@ const passThroughFunctions = toWordSet(
   `append coalesce compact concat deepCopy default dict first get initial last list merge mergeOverwrite omit pick pluck prepend push
   required rest reverse set slice ternary tuple unset values`,
 )
-/** Functions that find a part of their first argument. */
+/** Functions that look up keys in a list or map. The item that they find has its own marker. */
 const lookupFunctions = toWordSet('dig index')
-/** Functions that keep the lines of a text. */
+/** Functions that keep the lines of the text in their last argument, and so the markers in it. */
 const layoutFunctions = toWordSet('indent nindent replace trim trimAll trimPrefix trimSuffix')
-/** Functions that do not look into lists and maps. */
+/** Functions that do not look into lists and maps, so that the markers in there can stay. */
 const shallowFunctions = toWordSet('empty kindIs kindOf len not typeIs typeIsLike typeOf')
+/** Matches `toYaml`, `toJson`, `toPrettyJson` and the like. */
+const serializerNamePattern = /^to(?:Yaml|\w*Json)$/
 
 /**
- * A template evaluator that adds a marker to the output for each value and each line of the template. It
- * overrides the hooks of `Evaluator`: for the template's own text (`writtenText`), for a value that is
- * `printed`, for the `entries` of a `range`, to `convert` an argument, and for the `result` of a function.
+ * A template evaluator that carries markers through the template's functions and into its output, without
+ * changing their results otherwise.
  */
 export class TracingEvaluator extends Evaluator {
-  private readonly values: MarkedValues
-  private readonly markerAt: ((offset: number) => string) | null
+  private readonly valueFactory: MarkedValueFactory
+  /** Null for a template that comes from the values, as with `tpl`. */
+  private readonly getMarkerAtOffset: TemplateMarkerLookup | null
 
-  /**
-   * @param markerAt returns the marker for an offset in the template; null for a template that comes from the
-   *   values
-   */
   constructor(
     environment: Environment,
     data: GoValue,
-    values: MarkedValues,
-    markerAt: ((offset: number) => string) | null,
+    valueFactory: MarkedValueFactory,
+    getMarkerAtOffset: TemplateMarkerLookup | null,
   ) {
     super(environment, data)
-    this.values = values
-    this.markerAt = markerAt
+    this.valueFactory = valueFactory
+    this.getMarkerAtOffset = getMarkerAtOffset
   }
 
-  protected override writtenText({ text, offset: at }: TextStatement): string {
-    const { markerAt } = this
-    return markerAt ? markTemplateText(text, (offset) => markerAt(at + offset)) : text
+  /** Marks each line of the literal text between the actions of the template. */
+  protected override writtenText({ text, offset: textStart }: TextStatement): string {
+    const { getMarkerAtOffset } = this
+    if (!getMarkerAtOffset) return text
+    return markLinesByOffset(text, (offsetInText) => getMarkerAtOffset(textStart + offsetInText))
   }
 
+  /** Appends the marker of a value to the text that an action prints for it. */
   protected override printed(value: GoValue): string {
-    return value instanceof MarkedValue
-      ? markLines(formatGoValue(value.data), value.marker)
-      : super.printed(value)
+    if (!(value instanceof MarkedValue)) return super.printed(value)
+    return markUnmarkedLines(formatGoValue(value.data), value.marker)
   }
 
-  protected override entries(value: GoValue): readonly (readonly [GoValue, GoValue])[] {
-    const entries = super.entries(value)
-    return isGoMap(value) ? entries.map(([key, item]) => [this.values.markKey(value, key), item]) : entries
+  /** Marks the keys of a map in a `range` loop. */
+  protected override entries(collection: GoValue): readonly (readonly [GoValue, GoValue])[] {
+    const entries = super.entries(collection)
+    if (!isGoMap(collection)) return entries
+    return entries.map(([key, item]) => [this.valueFactory.markKey(collection, key), item])
   }
 
+  /** Keeps the marker of an argument while it is converted to the type of its parameter. */
   protected override convert(value: GoValue, type: ParameterType): unknown {
-    return value instanceof MarkedValue && type !== 'any'
-      ? new MarkedValue(super.convert(value.data, type) as GoValue, value.marker)
-      : super.convert(value, type)
+    if (!(value instanceof MarkedValue) || type === 'any') return super.convert(value, type)
+    return new MarkedValue(super.convert(value.data, type) as GoValue, value.marker)
   }
 
+  /** Calls a template function in the way that preserves the most markers. */
   protected override result(functionName: string, goFunction: GoFunction, args: readonly unknown[]): GoValue {
-    // `mustMerge` is treated like `merge`.
-    const name = functionName.replace(/^must([A-Z])/, (_, letter: string) => letter.toLowerCase())
-    const { markers } = this.values
-    const call = (values: readonly unknown[]): GoValue => goFunction.call(values, this.environment)
-    const [firstArgument] = args as readonly GoValue[]
-    const getParameterType = (index: number): ParameterType =>
-      goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
-    if (passThroughFunctions.has(name))
-      return call(args.map((arg, index) => (getParameterType(index) === 'any' ? arg : unwrap(arg))))
-    if (lookupFunctions.has(name)) return call(args.map(unwrap))
-    if (name === 'keys') return (args as GoMap[]).flatMap((map) => listMarkedKeys(map, this.values))
-    if (name === 'sortAlpha' && isGoList(firstArgument))
-      return firstArgument.toSorted((a, b) => compareUtf8Bytes(formatGoValue(a), formatGoValue(b)))
-    if (/^to(?:Yaml|\w*Json)$/.test(name) && (isGoList(firstArgument) || isGoMap(firstArgument)))
-      return markSerializedValue(
-        formatGoValue(call([stripAllMarkers(firstArgument)])),
-        firstArgument,
-        (scalar) => findFirstMarker(scalar, markers) || this.getActionMarker(),
-      )
-    if (name === 'fromYaml' && typeof firstArgument === 'string' && hasMarker(firstArgument))
-      return this.values.parse(firstArgument) ?? call([stripMarkers(firstArgument)])
-    const text = args.at(-1)
-    if (layoutFunctions.has(name) && typeof text === 'string' && hasMarker(text))
-      return call(args.map(unwrap))
-    // The result of any other function gets the marker of its last marked argument.
-    const marker = args.map((arg) => findFirstMarker(arg as GoValue, markers)).findLast(Boolean) ?? ''
-    if (name === 'include' || name === 'tpl')
-      return this.markIncludedOutput(formatGoValue(call(args.map(unwrap))), name, marker)
-    const result = call(
-      args.map((arg) => (shallowFunctions.has(name) ? stripIfString(unwrap(arg)) : stripAllMarkers(arg))),
-    )
-    return marker ? markAllScalars(result, marker) : result
+    const name = removeMustPrefix(functionName)
+    const call: FunctionCall = { name, args, invoke: (newArgs) => goFunction.call(newArgs, this.environment) }
+    if (passThroughFunctions.has(name)) return call.invoke(unwrapTypedArguments(goFunction, args))
+    if (lookupFunctions.has(name)) return callWithUnwrappedArguments(call)
+    if (layoutFunctions.has(name) && isMarkedText(args.at(-1))) return callWithUnwrappedArguments(call)
+    if (name === 'include' || name === 'tpl') return callNestedTemplate(call)
+    if (name === 'keys') return this.listMarkedKeys(args as readonly GoMap[])
+    if (name === 'sortAlpha') return callSortAlpha(call)
+    if (name === 'fromYaml') return this.callFromYaml(call)
+    if (serializerNamePattern.test(name)) return this.callSerializer(call)
+    return callAndMarkResult(call)
   }
 
-  /** Returns the marker of the current template action, for literal values in it. */
-  private getActionMarker(): string {
-    return this.markerAt?.(this.environment.at) ?? ''
+  /** Replaces `keys`, so that each key gets the marker of its own entry. */
+  private listMarkedKeys(maps: readonly GoMap[]): GoValue {
+    return maps.flatMap((map) => {
+      const sortedKeys = Object.keys(map).toSorted(compareUtf8Bytes)
+      return sortedKeys.map((key) => this.valueFactory.markKey(map, key))
+    })
+  }
+
+  /** Parses YAML so that each scalar keeps the marker that it has in the text. */
+  private callFromYaml(call: FunctionCall): GoValue {
+    const [text] = call.args
+    if (!isMarkedText(text)) return callAndMarkResult(call)
+    return this.valueFactory.parseMarkedYaml(text) ?? call.invoke([stripMarkers(text)])
   }
 
   /**
-   * Marks the output of `include` or `tpl`. A single line becomes one marked value, and several lines keep
-   * their own markers.
+   * Prints a list or map as YAML or JSON, with a marker behind each scalar. A scalar without one is a
+   * literal, and gets the line of the current action.
    */
-  private markIncludedOutput(output: string, name: string, marker: string): GoValue {
-    if (!output.trim().includes('\n'))
-      return new MarkedValue(stripMarkers(output), this.values.markers.pickMarker(output) || marker)
-    return name === 'tpl' && marker ? markLines(output, marker) : output
+  private callSerializer(call: FunctionCall): GoValue {
+    const [value] = call.args as readonly GoValue[]
+    if (!isGoList(value) && !isGoMap(value)) return callAndMarkResult(call)
+    const text = formatGoValue(call.invoke([unmarkDeeply(value)]))
+    return markSerializedValue(text, value, (scalar) => findMarkerInValue(scalar) || this.getActionMarker())
+  }
+
+  private getActionMarker(): string {
+    const actionOffset = this.environment.at
+    return this.getMarkerAtOffset?.(actionOffset) ?? ''
   }
 }
 
-/** Converts traced values to template values whose scalars carry the markers of their lines. */
-export class MarkedValues {
-  readonly markers: Markers
-  private readonly tracedMaps = new WeakMap<object, TracedMap>()
-
-  constructor(markers: Markers) {
-    this.markers = markers
-  }
-
-  mark(node: TracedValue): GoValue {
-    if (node.kind === 'scalar') {
-      const marker = node.value === null ? '' : this.markers.getMarker(node.location, 'value')
-      return marker ? new MarkedValue(node.value, marker) : node.value
-    }
-    if (node.kind === 'list') return node.items.map((item) => this.mark(item))
-    const map = createGoMap([...node.entries].map(([key, value]) => [key, this.mark(value)] as const))
-    this.tracedMaps.set(map, node)
-    return map
-  }
-
-  /** Marks the key of a map with its own line, or else with that of the first value below it. */
-  markKey(map: GoMap, key: GoValue): GoValue {
-    if (typeof key !== 'string') return key
-    const entry = this.tracedMaps.get(map)?.entries.get(key)
-    const marker = entry
-      ? this.markers.getMarker(entry.location, 'value')
-      : findFirstMarker(map[key], this.markers)
-    return marker ? new MarkedValue(key, marker) : key
-  }
-
-  /** Parses a YAML text that has markers. Returns null if it is not a map. */
-  parse(text: string): GoValue {
-    const result = parseTracedYaml(
-      stripMarkers(text),
-      this.markers.createLocator(text, { file: '', line: 1 }),
-    )
-    const [document] = result.ok ? result.documents : []
-    return document?.kind === 'map' ? this.mark(document) : null
-  }
+/** Turns `mustMerge` into `merge`, because both treat markers alike. */
+function removeMustPrefix(functionName: string): string {
+  return functionName.replace(/^must([A-Z])/, (_, firstLetter: string) => firstLetter.toLowerCase())
 }
 
-const listMarkedKeys = (map: GoMap, values: MarkedValues): readonly GoValue[] =>
-  Object.keys(map)
-    .toSorted(compareUtf8Bytes)
-    .map((key) => values.markKey(map, key))
-
-const unwrap = (value: unknown): unknown => (value instanceof MarkedValue ? value.data : value)
-const stripIfString = (value: unknown): unknown => (typeof value === 'string' ? stripMarkers(value) : value)
-
-/** Removes the markers from a value, at any depth. */
-function stripAllMarkers(raw: unknown): GoValue {
-  const value = unwrap(raw) as GoValue
-  if (typeof value === 'string') return stripMarkers(value)
-  if (isGoList(value)) return value.map(stripAllMarkers)
-  return isGoMap(value)
-    ? createGoMap(Object.entries(value).map(([key, item]) => [key, stripAllMarkers(item)]))
-    : value
+function isMarkedText(value: unknown): value is string {
+  return typeof value === 'string' && hasMarker(value)
 }
 
-/** Gives each scalar in a value the same marker. */
-function markAllScalars(value: GoValue, marker: string): GoValue {
-  if (value === undefined || value === null) return value
-  if (isGoList(value)) return value.map((item) => markAllScalars(item, marker))
-  if (isGoMap(value))
-    return createGoMap(Object.entries(value).map(([key, item]) => [key, markAllScalars(item, marker)]))
-  return value instanceof GoObject ? value : new MarkedValue(value, marker)
-}
-
-/** Adds the marker of each scalar to the YAML or JSON of a value. */
-function markSerializedValue(text: string, value: GoValue, findMarker: (scalar: GoValue) => string): string {
-  // The text is parsed to find where each scalar ends. Each gets its own `place` object, which serves as its
-  // key.
-  const endColumns = new Map<FileLine, number>()
-  const result = parseTracedYaml(text, (line, _, end = Infinity) => {
-    const place = { file: '', line }
-    endColumns.set(place, end)
-    return place
+/**
+ * Unwraps the arguments that must have a certain type. Those for parameters of any type keep their markers.
+ */
+function unwrapTypedArguments(goFunction: GoFunction, args: readonly unknown[]): readonly unknown[] {
+  return args.map((argument, index) => {
+    const parameterType = goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
+    return parameterType === 'any' ? argument : unwrapMarkedValue(argument)
   })
-  const lines = text.split('\n')
-  const markNode = (node: TracedValue, item: GoValue): void => {
-    // Children are marked from the end, so that the columns of the earlier ones stay valid.
-    if (node.kind === 'list' && isGoList(item))
-      for (const [index, child] of [...node.items.entries()].toReversed()) markNode(child, item[index])
-    else if (node.kind === 'map' && isGoMap(item))
-      for (const [key, child] of [...node.entries].toReversed()) markNode(child, item[key])
-    else {
-      const line = lines[node.location.line - 1] ?? ''
-      const end = Math.min(endColumns.get(node.location) ?? Infinity, line.length)
-      lines[node.location.line - 1] = line.slice(0, end) + findMarker(item) + line.slice(end)
-    }
-  }
-  const [document] = result.ok ? result.documents : []
-  if (document) markNode(document, value)
-  return lines.join('\n')
+}
+
+function callWithUnwrappedArguments({ args, invoke }: FunctionCall): GoValue {
+  return invoke(args.map(unwrapMarkedValue))
+}
+
+/**
+ * Calls `include` or `tpl`. An output of one line becomes one marked value, and several lines keep their own
+ * markers.
+ */
+function callNestedTemplate(call: FunctionCall): GoValue {
+  const argumentMarker = findLastArgumentMarker(call.args)
+  const output = formatGoValue(callWithUnwrappedArguments(call))
+  const isSingleLine = !output.trim().includes('\n')
+  if (isSingleLine) return new MarkedValue(stripMarkers(output), findMarkerInText(output) || argumentMarker)
+  // The template of `tpl` comes from the values, so its literal lines have no markers yet.
+  if (call.name === 'tpl' && argumentMarker) return markUnmarkedLines(output, argumentMarker)
+  return output
+}
+
+/** Sorts a list here instead of in the real function, so that each item keeps its own marker. */
+function callSortAlpha(call: FunctionCall): GoValue {
+  const [list] = call.args as readonly GoValue[]
+  if (!isGoList(list)) return callAndMarkResult(call)
+  return list.toSorted((a, b) => compareUtf8Bytes(formatGoValue(a), formatGoValue(b)))
+}
+
+/**
+ * Handles any other call: the function runs without markers, and its whole result gets the marker of the last
+ * marked argument.
+ */
+function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
+  const marker = findLastArgumentMarker(args)
+  const unmark = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
+  const result = invoke(args.map((argument) => unmark(argument)))
+  return marker ? markAllScalars(result, marker) : result
+}
+
+function findLastArgumentMarker(args: readonly unknown[]): string {
+  const markers = args.map((argument) => findMarkerInValue(argument as GoValue))
+  return markers.findLast((marker) => marker !== '') ?? ''
 }

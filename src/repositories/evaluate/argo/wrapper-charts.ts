@@ -2,13 +2,17 @@ import { type TracedCluster, toVersionOrRangeFields } from '../traced-cluster.ts
 import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
 import { getTracedString, type TracedMap, createTracedMap } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { findVclusterDependencies, listLocalSubcharts, openRepositoryChart } from './repository-chart.ts'
+import { listLocalSubcharts, openRepositoryChart } from './repository-chart.ts'
+import { findVclusterDependencies } from './vcluster-dependencies.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 
+// Finds the virtual clusters of "wrapper charts": Helm charts in the repository that have vCluster as a
+// dependency.
+
+const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
+
 /**
- * Lists the virtual clusters of "wrapper charts", which have vCluster as a dependency, with the values of
- * their own `values.yaml`. The release gets the name of the chart, because its real name is not in the
- * repository.
+ * Lists the virtual clusters of all top-level wrapper charts, with the values of their own `values.yaml`.
  * @param installedFolders charts to skip, because another tool installs them with its own values
  */
 export function findWrapperCharts(
@@ -22,24 +26,32 @@ export function findWrapperCharts(
 
 /** Lists the folders of the charts that no other chart contains. */
 export function listTopLevelCharts(repository: Repository): readonly string[] {
-  const folders = [...repository.files.keys()]
-    .filter((path) => /(?:^|\/)Chart\.yaml$/.test(path) && !path.includes('{{'))
-    .map(getFolderPath)
+  const folders = [...repository.files.keys()].filter(isRealChartYaml).map(getFolderPath)
   const subchartFolders = new Set(folders.flatMap((folder) => listLocalSubcharts(repository, folder)))
   return folders.filter((folder) => !subchartFolders.has(folder))
 }
 
+/** A path such as `{{name}}/Chart.yaml` is a template of a project generator, and not a chart. */
+function isRealChartYaml(filePath: string): boolean {
+  return chartYamlPathPattern.test(filePath) && !filePath.includes('{{')
+}
+
+/**
+ * Lists the virtual clusters of the chart in `folder`, with `overrides` on top of its `values.yaml`. The
+ * release gets the name of the chart, because its real name is not in the repository.
+ */
 export function listWrapperChartClusters(
   repository: Repository,
   folder: string,
   overrides?: TracedMap,
 ): readonly TracedCluster[] {
   const file = toNormalizedPath(folder, 'Chart.yaml')
-  const name = getTracedString(repository.readDocuments(file)[0], ['name'])
+  const [chartYaml] = repository.readDocuments(file)
+  const name = getTracedString(chartYaml, ['name'])
   if (!name) return []
   try {
     const chart = openRepositoryChart(repository, folder, overrides ?? createTracedMap({ file, line: 1 }))
-    return findVclusterDependencies(chart, repository).map(({ version, values, wrapperChart }) => ({
+    return findVclusterDependencies(repository, chart).map(({ version, values, wrapperChart }) => ({
       tool: 'helm',
       name,
       namespace: null,

@@ -5,12 +5,22 @@ import {
   getStringOrEmpty,
   getTracedString,
   type TracedMap,
+  type TracedValue,
   createTracedMapFromFields,
   traceJson,
 } from '../traced.ts'
 
 // A Flux ArtifactGenerator builds "artifacts" by copying folders from other sources. This module maps a
 // folder of such an artifact back to the folder from which it was copied.
+
+/** A folder in a Flux source, such as a GitRepository. */
+export interface FluxSourceFolder {
+  readonly sourceName: string
+  readonly folder: string
+}
+
+/** Matches the `from` of an operation that copies a whole folder, such as `@repo/apps/**` or `@repo/**`. */
+const wholeFolderPattern = /^@(?<sourceAlias>[^/]+)\/(?<copiedFolder>(?:[^*]*\/)?)\*\*$/
 
 /**
  * Returns one ExternalArtifact object for each artifact of a generator, with its `copy` operations and the
@@ -31,33 +41,46 @@ export function listGeneratedArtifacts(generator: TracedMap): readonly TracedMap
 
 /**
  * Finds the source and folder from which a folder of an artifact is copied. Returns null unless it is a
- * complete copy of exactly one.
+ * complete copy of exactly one. For example, after copying `@repo/apps/**` to `@artifact/`, the folder `shop`
+ * comes from `apps/shop`.
  */
-export function findOriginalFolder(
-  artifact: TracedMap,
-  folder: string,
-): { readonly source: string; readonly path: string } | null {
-  const copies = getTracedItems(artifact, ['copy'])
-    .map((copy) => ({
-      copy,
-      to: toNormalizedPath(getTracedString(copy, ['to'])?.value.replace(/^@artifact/, '') ?? ''),
-    }))
-    .filter(({ to }) => containsFolder(to, folder) || containsFolder(folder, to))
-  const [onlyCopy] = copies
-  if (!onlyCopy || copies.length > 1 || !containsFolder(onlyCopy.to, folder)) return null
-  // A complete copy has a `from` such as `@repo/apps/**`: the alias of a source, an optional folder, and
-  // `**`.
-  const [, alias, from = ''] =
-    /^@([^/]+)\/((?:[^*]*\/)?)\*\*$/.exec(getStringOrEmpty(onlyCopy.copy, ['from'])) ?? []
-  if (alias === undefined || getTracedItems(onlyCopy.copy, ['exclude']).length > 0) return null
-  const source = getTracedString(
-    getTracedItems(artifact, ['sources']).find(
-      (candidate) => getTracedString(candidate, ['alias'])?.value === alias,
-    ),
-    ['name'],
+export function findOriginalFolder(artifact: TracedMap, artifactFolder: string): FluxSourceFolder | null {
+  const operations = getTracedItems(artifact, ['copy']).filter((operation) =>
+    doFoldersOverlap(readDestination(operation), artifactFolder),
   )
-  return source && { source: source.value, path: toNormalizedPath(from, folder.slice(onlyCopy.to.length)) }
+  const [operation] = operations
+  if (!operation || operations.length > 1) return null
+
+  const destination = readDestination(operation)
+  const hasExclusions = getTracedItems(operation, ['exclude']).length > 0
+  if (hasExclusions || !containsFolder(destination, artifactFolder)) return null
+  const { sourceAlias, copiedFolder = '' } =
+    wholeFolderPattern.exec(getStringOrEmpty(operation, ['from']))?.groups ?? {}
+  if (sourceAlias === undefined) return null
+
+  const sourceName = findSourceName(artifact, sourceAlias)
+  if (sourceName === undefined) return null
+  const pathBelowDestination = artifactFolder.slice(destination.length)
+  return { sourceName, folder: toNormalizedPath(copiedFolder, pathBelowDestination) }
 }
 
-const containsFolder = (outer: string, inner: string): boolean =>
-  outer === '' || `${inner}/`.startsWith(`${outer}/`)
+/** Returns `apps` for an operation with `to: "@artifact/apps/"`. */
+function readDestination(operation: TracedValue): string {
+  return toNormalizedPath(getStringOrEmpty(operation, ['to']).replace(/^@artifact/, ''))
+}
+
+function findSourceName(artifact: TracedMap, sourceAlias: string): string | undefined {
+  const source = getTracedItems(artifact, ['sources']).find(
+    (candidate) => getStringOrEmpty(candidate, ['alias']) === sourceAlias,
+  )
+  return getTracedString(source, ['name'])?.value
+}
+
+function doFoldersOverlap(firstFolder: string, secondFolder: string): boolean {
+  return containsFolder(firstFolder, secondFolder) || containsFolder(secondFolder, firstFolder)
+}
+
+/** A folder also contains itself. The empty path is the root. */
+function containsFolder(outerFolder: string, innerFolder: string): boolean {
+  return outerFolder === '' || `${innerFolder}/`.startsWith(`${outerFolder}/`)
+}

@@ -7,7 +7,7 @@ import {
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { installRepositoryChart } from '../argo/install-chart.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'
-import { isChartFolder, mergeOverValuesFiles } from '../argo/repository-chart.ts'
+import { isChartFolder, mergeFilesThenOverrides } from '../argo/repository-chart.ts'
 import {
   type TracedCluster,
   type InstalledContent,
@@ -15,13 +15,14 @@ import {
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { isKind, toNormalizedPath } from '../repository.ts'
+import { isKind, type Repository, toNormalizedPath } from '../repository.ts'
 import {
+  getStringList,
+  getStringOrEmpty,
   isTracedTrue,
   getTracedValue,
   getTracedItems,
   getTracedMap,
-  getTracedString,
   type TracedMap,
   type TracedString,
   getTracedStringList,
@@ -32,114 +33,182 @@ import type { ObjectStore } from './object-store.ts'
 import { mergeHelmReleaseValues } from './release-values.ts'
 import { tracksDigests } from './sources.ts'
 
-// Evaluates a Flux HelmRelease: finds its chart, and merges its values. Values are "traced": the `at` of each
-// is its file and line.
+// Evaluates a Flux HelmRelease: finds its chart, merges its values, and works out which virtual clusters it
+// installs.
+
+/** The chart that a HelmRelease asks for. */
+interface RequestedChart {
+  /** The name of the chart, or its path in a Git repository. */
+  readonly name: TracedString
+  readonly version: TracedString | null
+  /**
+   * The `spec.chart.spec` of the HelmRelease, or the `spec` of the HelmChart or OCIRepository in its
+   * `chartRef`.
+   */
+  readonly chartSpec: TracedMap
+}
+
+const postRenderersPath = ['spec', 'postRenderers']
+/** Matches `values.yaml` in any folder. */
+const defaultValuesFilePattern = /(?:^|\/)values\.yaml$/
 
 export const isHelmRelease = (object: TracedMap): boolean =>
   isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease')
 
-const postRenderersPath = ['spec', 'postRenderers']
-
 /**
  * Returns what a HelmRelease installs: a virtual cluster, or the content of a chart that is stored in the
- * repository.
- * @throws NotEvaluatedError
+ * repository. The folder of such a chart is added to `installedPaths`.
+ * @throws NotEvaluatedError, or its subclass EvaluatorLimitationError if the chart is in another repository
  */
 export function installHelmRelease(
   release: TracedMap,
   { store, repository, installedPaths }: FluxSite,
 ): InstalledContent {
-  const chart = findChart(release, store)
+  const chart = findRequestedChart(release, store)
   if (!chart) return nothingInstalled
-  const { name, spec } = chart
-  const folder = toNormalizedPath(name.value)
-  const sourceKind = getTracedString(spec, ['sourceRef', 'kind'])?.value
-  const isLocal = sourceKind !== 'HelmRepository' && isChartFolder(repository, folder)
-  // Problems with the values are held back, because they do not matter for a chart of other software.
-  const [merged, problems] = repository.captureGaps(() => mergeHelmReleaseValues(release, store, repository))
-  if (!isLocal && !isVclusterChart(name.value)) {
-    if (sourceKind === 'GitRepository' || sourceKind === 'Bucket')
-      throw new EvaluatorLimitationError(t`${name.value} is not in this repository.`)
-    reportOtherChart(repository, name, merged.values)
-    return nothingInstalled
+  const folder = toNormalizedPath(chart.name.value)
+  const isLocalChart =
+    readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
+  // Gaps in the values are held back, because they do not matter for a chart of other software.
+  const [mergedValues, valuesGaps] = repository.captureGaps(() =>
+    mergeHelmReleaseValues(release, store, repository),
+  )
+  if (!isLocalChart && !isVclusterChart(chart.name.value)) {
+    return evaluateForeignChart(chart, mergedValues.values, repository)
   }
-  for (const problem of problems) repository.reportGap(problem)
+  for (const gap of valuesGaps) repository.reportGap(gap)
+
+  const cluster = createCluster(release, chart, mergedValues)
+  if (!isLocalChart) return evaluatePublishedChart(cluster, release, chart, repository)
+  installedPaths.add(folder)
+  return evaluateLocalChart(cluster, folder, chart, repository)
+}
+
+function findRequestedChart(release: TracedMap, store: ObjectStore): RequestedChart | null {
+  const hasChartRef = getTracedMap(release, ['spec', 'chartRef']) !== null
+  if (!hasChartRef) return readChartSpec(getTracedMap(release, ['spec', 'chart', 'spec']))
+  const reference = readFluxObjectReference(toObjectFields(release), 'spec', 'chartRef')
+  const source = store.findReferencedObject(
+    { ...reference, namespace: reference.namespace ?? '' },
+    { referrer: release },
+  )
+  if (!source) {
+    const sourceTitle = `${reference.kind} ${reference.name}`
+    throw new EvaluatorLimitationError(t`${sourceTitle} is not in this repository.`)
+  }
+  return readChartSpec(getTracedMap(source, ['spec']))
+}
+
+function readChartSpec(chartSpec: TracedMap | null): RequestedChart | null {
+  if (!chartSpec) return null
+  const { name, version } = readFluxChart(toObjectFields(chartSpec))
+  if (!name) return null
+  if (version || readSourceKind(chartSpec) !== 'HelmRepository') return { name, version, chartSpec }
+  // Without a version, Flux installs the newest one of a Helm repository. No line says so, so the range
+  // points to the line of the name.
+  const anyVersion = { ...name, value: '*' }
+  return { name, version: anyVersion, chartSpec }
+}
+
+function readSourceKind(chartSpec: TracedMap): string {
+  return getStringOrEmpty(chartSpec, ['sourceRef', 'kind'])
+}
+
+function createCluster(
+  release: TracedMap,
+  chart: RequestedChart,
+  mergedValues: ReturnType<typeof mergeHelmReleaseValues>,
+): TracedCluster {
   const releaseFields = readFluxRelease(toObjectFields(release))
   const cluster: TracedCluster = {
     tool: 'flux',
     ...releaseFields,
     name: releaseFields.name ?? { kind: 'scalar', value: '', location: release.location },
     ...toVersionOrRangeFields(chart.version),
-    ...merged,
+    ...mergedValues,
     file: release.location.file,
-    ...(getTracedItems(release, postRenderersPath).length > 0 && {
-      postRenderers: getTracedValue(release, postRenderersPath),
-    }),
   }
-  const files = getTracedStringList(spec, ['valuesFiles'])
-  if (!isLocal) {
-    // The chart is vCluster's published one. Of the files in it, we only know values.yaml.
-    for (const { value, location } of files.filter((file) => !/(?:^|\/)values\.yaml$/.test(file.value)))
-      repository.reportGap({
-        ...location,
-        reason: t`${value} is not in this repository, so its settings are unknown.`,
-        isOurLimitation: true,
-      })
-    const isOci = getTracedString(release, ['spec', 'chartRef', 'kind'])?.value === 'OCIRepository'
-    const installer = {
-      ...cluster.installerObject,
-      ...(isOci && tracksDigests(repository) && { tracksDigest: true }),
-    }
-    return { clusters: [{ ...cluster, installerObject: installer }], objects: [] }
-  }
+  const hasPostRenderers = getTracedItems(release, postRenderersPath).length > 0
+  return hasPostRenderers
+    ? { ...cluster, postRenderers: getTracedValue(release, postRenderersPath) }
+    : cluster
+}
 
-  // The chart is a folder of this repository.
-  installedPaths.add(folder)
-  if (files.length === 0) return installRepositoryChart(repository, folder, cluster)
-  // These files replace the values.yaml of the chart, which contains only defaults if the chart is a copy of
-  // vCluster's.
-  const valuesPaths = files.map(({ value }) => toNormalizedPath(value))
-  const missingPath = valuesPaths.find((path) => !repository.files.has(path))
-  if (missingPath !== undefined && !isTracedTrue(spec, ['ignoreMissingValuesFiles']))
-    throw new NotEvaluatedError(
-      repository.explainSkippedFile(missingPath) ?? t`The values file ${missingPath} does not exist.`,
-    )
-  const overridePaths = valuesPaths.filter((path) => path !== toNormalizedPath(folder, 'values.yaml'))
-  return installRepositoryChart(
-    repository,
-    folder,
-    {
-      ...cluster,
-      values: mergeOverValuesFiles(cluster.values, overridePaths, repository),
-      gitOpsValuesFiles: [...overridePaths, ...(cluster.gitOpsValuesFiles ?? [])],
-    },
-    { folder, values: mergeOverValuesFiles(cluster.values, valuesPaths, repository) },
+/**
+ * Handles a chart that is neither vCluster's nor in this repository, so that we cannot see what it installs.
+ */
+function evaluateForeignChart(
+  { name, chartSpec }: RequestedChart,
+  values: TracedMap,
+  repository: Repository,
+): InstalledContent {
+  const sourceKind = readSourceKind(chartSpec)
+  const isNameFolderPath = sourceKind === 'GitRepository' || sourceKind === 'Bucket'
+  if (isNameFolderPath) throw new EvaluatorLimitationError(t`${name.value} is not in this repository.`)
+  reportOtherChart(repository, name, values)
+  return nothingInstalled
+}
+
+/** Handles the chart that vCluster publishes. */
+function evaluatePublishedChart(
+  cluster: TracedCluster,
+  release: TracedMap,
+  chart: RequestedChart,
+  repository: Repository,
+): InstalledContent {
+  reportUnknownValuesFiles(chart, repository)
+  const isFromOciRepository = getStringOrEmpty(release, ['spec', 'chartRef', 'kind']) === 'OCIRepository'
+  const installerObject =
+    isFromOciRepository && tracksDigests(repository)
+      ? { ...cluster.installerObject, tracksDigest: true as const }
+      : { ...cluster.installerObject }
+  return { clusters: [{ ...cluster, installerObject }], objects: [] }
+}
+
+/** The `valuesFiles` are inside the published chart, of whose files we only know values.yaml. */
+function reportUnknownValuesFiles({ chartSpec }: RequestedChart, repository: Repository): void {
+  for (const { value: filePath, location } of getTracedStringList(chartSpec, ['valuesFiles'])) {
+    if (defaultValuesFilePattern.test(filePath)) continue
+    const reason = t`${filePath} is not in this repository, so its settings are unknown.`
+    repository.reportGap({ ...location, reason, isOurLimitation: true })
+  }
+}
+
+/** Handles a chart that is a folder of this repository. */
+function evaluateLocalChart(
+  cluster: TracedCluster,
+  folder: string,
+  { chartSpec }: RequestedChart,
+  repository: Repository,
+): InstalledContent {
+  const valuesFilePaths = getStringList(chartSpec, ['valuesFiles']).map((filePath) =>
+    toNormalizedPath(filePath),
   )
+  if (valuesFilePaths.length === 0) return installRepositoryChart(repository, folder, cluster)
+  if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
+
+  // A copy of vCluster's chart needs only the overrides, so its own values.yaml, which has the chart
+  // defaults, is left out here.
+  const overrideFilePaths = valuesFilePaths.filter(
+    (filePath) => filePath !== toNormalizedPath(folder, 'values.yaml'),
+  )
+  const clusterWithOverrides = {
+    ...cluster,
+    values: mergeFilesThenOverrides(repository, overrideFilePaths, cluster.values),
+    gitOpsValuesFiles: [...overrideFilePaths, ...(cluster.gitOpsValuesFiles ?? [])],
+  }
+  // Any other chart is rendered with exactly the listed files, which replace its values.yaml.
+  const chartWithListedValues = {
+    folder,
+    values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values),
+  }
+  return installRepositoryChart(repository, folder, clusterWithOverrides, chartWithListedValues)
 }
 
-interface Chart {
-  readonly name: TracedString
-  readonly version: TracedString | null
-  /** The settings of a HelmChart or OCIRepository. */
-  readonly spec: TracedMap
-}
-
-function findChart(release: TracedMap, store: ObjectStore): Chart | null {
-  if (!getTracedMap(release, ['spec', 'chartRef']))
-    return readChartSpec(getTracedMap(release, ['spec', 'chart', 'spec']))
-  const reference = readFluxObjectReference(toObjectFields(release), 'spec', 'chartRef')
-  const source = store.find({ ...reference, namespace: reference.namespace ?? '' }, release)
-  if (!source)
-    throw new EvaluatorLimitationError(t`${`${reference.kind} ${reference.name}`} is not in this repository.`)
-  return readChartSpec(getTracedMap(source, ['spec']))
-}
-
-function readChartSpec(spec: TracedMap | null): Chart | null {
-  if (!spec) return null
-  const { name, version } = readFluxChart(toObjectFields(spec))
-  if (!name) return null
-  // Without a version, Flux installs the newest one of a Helm repository.
-  const anyVersion =
-    getTracedString(spec, ['sourceRef', 'kind'])?.value === 'HelmRepository' ? { ...name, value: '*' } : null
-  return { name, version: version ?? anyVersion, spec }
+function requireValuesFiles(filePaths: readonly string[], repository: Repository): void {
+  const missingPath = filePaths.find((filePath) => !repository.files.has(filePath))
+  if (missingPath === undefined) return
+  throw new NotEvaluatedError(
+    repository.explainSkippedFile(missingPath) ?? t`The values file ${missingPath} does not exist.`,
+  )
 }

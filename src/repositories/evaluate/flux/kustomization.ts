@@ -32,117 +32,153 @@ import { substituteObject } from './substitute.ts'
 import { listVariableSources, collectFluxVariables } from './variables.ts'
 
 // Evaluates a Flux Kustomization: builds its folder with Kustomize, and then substitutes its variables.
-// Objects are "traced": the `at` of each is its file and line.
 
-/** The context in which Flux evaluates an object. */
 export interface FluxSite extends EvaluationContext {
-  /** The objects of its host cluster. */
+  /** The objects that have been applied to the host cluster so far. */
   readonly store: ObjectStore
 }
 
-/** More than any number of missing sources. */
+/** This outweighs any number of missing ConfigMaps and Secrets. */
 const unmetDependencyScore = 1000
 
 /**
- * Scores how many ConfigMaps and Secrets with variables a Kustomization still lacks; some may never appear.
- * Kustomizations with lower scores are evaluated first. The score is highest if `dependsOn` is not met
- * either.
+ * The fields of a Flux Kustomization that Flux copies into the kustomization.yaml, with their names there.
  */
-export function scoreUnmetNeeds(kustomization: TracedMap, store: ObjectStore): number {
-  const missingSourceCount = listVariableSources(kustomization, store).filter(
-    ({ holder: sourceObject }) => !sourceObject,
-  ).length
-  if (missingSourceCount === 0) return 0
-  const isBlocked = getTracedItems(kustomization, ['spec', 'dependsOn']).some(
-    (item) =>
-      !store.find({
-        kind: 'Kustomization',
-        name: getStringOrEmpty(item, ['name']),
-        namespace:
-          (getTracedString(item, ['namespace']) ?? getTracedString(kustomization, metadataNamespacePath))
-            ?.value ?? '',
-      }),
-  )
-  return missingSourceCount + (isBlocked ? unmetDependencyScore : 0)
+const kustomizeFieldByFluxField = {
+  targetNamespace: 'namespace',
+  namePrefix: 'namePrefix',
+  nameSuffix: 'nameSuffix',
+  patches: 'patches',
+  components: 'components',
 }
 
-/** Returns the objects that a Flux Kustomization applies, except itself. */
-export function applyKustomization(kustomization: TracedMap, site: FluxSite): readonly TracedMap[] {
-  const { repository, store } = site
-  const place = formatFileLine(kustomization.location)
-  const isSelf = ({ location }: TracedMap): boolean => formatFileLine(location) === place
-  // Problems are held back, because they are obsolete if the folder is built a second time.
-  const [objects, problems] = repository.captureGaps(() => buildObjects(kustomization, site))
-  const patchedSelf = objects.find(isSelf)
-  if (!patchedSelf) {
-    for (const problem of problems) repository.reportGap(problem)
+/**
+ * Returns the objects that a Flux Kustomization applies, except itself, and adds the files that it builds to
+ * `installedPaths`. A Kustomization that is among its own objects is built twice, and also adds objects to
+ * the store.
+ */
+export function applyKustomization(kustomization: TracedMap, context: FluxSite): readonly TracedMap[] {
+  const { repository, store } = context
+  const kustomizationLine = formatFileLine(kustomization.location)
+  const isSameKustomization = ({ location }: TracedMap): boolean =>
+    formatFileLine(location) === kustomizationLine
+  // Gaps are held back, because they are obsolete if the folder is built a second time.
+  const [objects, gaps] = repository.captureGaps(() => buildObjects(kustomization, context))
+  const rebuiltKustomization = objects.find(isSameKustomization)
+  if (!rebuiltKustomization) {
+    for (const gap of gaps) repository.reportGap(gap)
     return objects
   }
-  // An entry point may patch itself, and take variables from its own folder. Both count from its second run.
-  for (const object of objects) if (!isFluxKustomization(object)) store.add(object)
-  return buildObjects(patchedSelf, site).filter((object) => !isSelf(object))
+  // The Kustomization applies the folder that contains it. That folder may patch it, and may contain the
+  // ConfigMaps with its variables. Both only take effect when Flux runs it again, so we do the same.
+  for (const object of objects) {
+    if (!isFluxKustomization(object)) store.add(object)
+  }
+  return buildObjects(rebuiltKustomization, context).filter((object) => !isSameKustomization(object))
 }
 
-function buildObjects(
-  kustomization: TracedMap,
-  { repository, store, installedPaths }: FluxSite,
-): readonly TracedMap[] {
-  const path = findAppliedFolder(kustomization, repository)
-  const name = formatObjectTitle(kustomization)
-  if (path === null) {
-    const source = getKustomizationSource(kustomization)
-    // The source `flux-system` is this repository, so its folder should exist. But if even the top folder is
-    // absent, the user may have opened only a part of the repository.
-    const [topFolder = ''] = getKustomizationPath(kustomization).split('/')
-    const isMissing = source === 'flux-system' && repository.listFolder(topFolder).length > 0
-    repository.reportGap({
-      ...kustomization.location,
-      reason: t`${name} applies ${getKustomizationPath(kustomization) || '.'} of ${source}, which is not in this folder.`,
-      isOurLimitation: !isMissing,
-    })
+/**
+ * Scores what a Kustomization is still waiting for, so that those with lower scores can be evaluated first.
+ * Each ConfigMap or Secret with variables that is not there yet counts 1; some may never appear. An unmet
+ * `dependsOn` counts far more.
+ */
+export function scoreUnmetNeeds(kustomization: TracedMap, store: ObjectStore): number {
+  const missingSources = listVariableSources(kustomization, store).filter(({ sourceObject }) => !sourceObject)
+  // With all of its variables present, waiting for `dependsOn` would not change what it builds.
+  if (missingSources.length === 0) return 0
+  return missingSources.length + (hasUnmetDependency(kustomization, store) ? unmetDependencyScore : 0)
+}
+
+function hasUnmetDependency(kustomization: TracedMap, store: ObjectStore): boolean {
+  const defaultNamespace = getStringOrEmpty(kustomization, metadataNamespacePath)
+  return getTracedItems(kustomization, ['spec', 'dependsOn']).some((dependency) => {
+    const name = getStringOrEmpty(dependency, ['name'])
+    const namespace = getTracedString(dependency, ['namespace'])?.value ?? defaultNamespace
+    return !store.findAppliedObject({ kind: 'Kustomization', name, namespace })
+  })
+}
+
+function buildObjects(kustomization: TracedMap, context: FluxSite): readonly TracedMap[] {
+  const { repository, installedPaths } = context
+  const folder = findAppliedFolder(kustomization, repository)
+  if (folder === null) {
+    reportAbsentFolder(kustomization, repository)
     return []
   }
-  for (const file of listFilesToBuild(repository, path)) installedPaths.add(file)
-  const objects = buildFolder(repository, path, {
-    addedFields: listKustomizeAdditions(kustomization, path, repository),
+  for (const filePath of listFilesToBuild(repository, folder)) installedPaths.add(filePath)
+  const objects = buildFolder(repository, folder, {
+    addedFields: createAddedKustomizeFields(kustomization, folder, repository),
     isBuiltByFlux: true,
   })
+  return substituteVariables(objects, kustomization, context)
+}
+
+function reportAbsentFolder(kustomization: TracedMap, repository: Repository): void {
+  const sourceName = getKustomizationSource(kustomization)
+  const folder = getKustomizationPath(kustomization)
+  // The source `flux-system` is this repository, so its folder should exist. But if even the top folder is
+  // absent, the user may have opened only a part of the repository.
+  const [topFolder = ''] = folder.split('/')
+  const shouldFolderExist = sourceName === 'flux-system' && repository.listFolder(topFolder).length > 0
+  repository.reportGap({
+    ...kustomization.location,
+    reason: t`${formatObjectTitle(kustomization)} applies ${folder || '.'} of ${sourceName}, which is not in this folder.`,
+    isOurLimitation: !shouldFolderExist,
+  })
+}
+
+/** Runs the `postBuild` step. If Flux would reject it, reports that and returns no objects. */
+function substituteVariables(
+  objects: readonly TracedMap[],
+  kustomization: TracedMap,
+  { repository, store }: FluxSite,
+): readonly TracedMap[] {
   const variables = collectFluxVariables(kustomization, store, repository)
   if (!variables) return objects
   try {
     return objects.map((object) => substituteObject(object, variables))
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof HelmError)) throw error
-    repository.reportGap({ ...kustomization.location, reason: t`Flux rejects ${name}: ${error.message}.` })
+    const reason = t`Flux rejects ${formatObjectTitle(kustomization)}: ${error.message}.`
+    repository.reportGap({ ...kustomization.location, reason })
     return []
   }
 }
 
-/** Returns the fields that Flux adds to the kustomization.yaml of a folder. */
-function listKustomizeAdditions(
+/**
+ * Returns the fields that Flux adds to the kustomization.yaml of a folder, or undefined if there are none.
+ */
+function createAddedKustomizeFields(
   kustomization: TracedMap,
   folder: string,
   repository: Repository,
 ): TracedMap | undefined {
-  // The components of a FluxInstance are its controllers.
+  // A FluxInstance stands in for a Kustomization, but its `spec` means something else: `components`, for
+  // example, lists Flux's controllers.
   if (isFluxInstance(kustomization)) return undefined
-  const kustomizeFieldByFluxField = {
-    targetNamespace: 'namespace',
-    namePrefix: 'namePrefix',
-    nameSuffix: 'nameSuffix',
-    patches: 'patches',
-    components: 'components',
-  }
-  const componentExists = (item: TracedValue): boolean =>
-    repository.listFolder(toNormalizedPath(folder, getStringOrEmpty(item, []))).length > 0
   const ignoresMissingComponents = isTracedTrue(kustomization, ['spec', 'ignoreMissingComponents'])
-  const additions: [string, TracedValue][] = []
+  const addedFields = new Map<string, TracedValue>()
   for (const [fluxField, kustomizeField] of Object.entries(kustomizeFieldByFluxField)) {
     const value = getTracedValue(kustomization, ['spec', fluxField])
     if (!value) continue
-    if (fluxField === 'components' && value.kind === 'list' && ignoresMissingComponents)
-      additions.push([kustomizeField, { ...value, items: value.items.filter(componentExists) }])
-    else additions.push([kustomizeField, value])
+    const needsFiltering = fluxField === 'components' && ignoresMissingComponents
+    addedFields.set(
+      kustomizeField,
+      needsFiltering ? removeMissingComponents(value, folder, repository) : value,
+    )
   }
-  return additions.length > 0 ? createTracedMap(kustomization.location, additions) : undefined
+  return addedFields.size > 0 ? createTracedMap(kustomization.location, addedFields) : undefined
+}
+
+function removeMissingComponents(
+  components: TracedValue,
+  folder: string,
+  repository: Repository,
+): TracedValue {
+  if (components.kind !== 'list') return components
+  const items = components.items.filter((component) => {
+    const componentFolder = toNormalizedPath(folder, getStringOrEmpty(component, []))
+    return repository.listFolder(componentFolder).length > 0
+  })
+  return { ...components, items }
 }

@@ -7,7 +7,7 @@ import type { ObjectStore } from './object-store.ts'
 // Finds the Flux source, such as a GitRepository or HelmRepository, that a HelmRelease or Kustomization
 // refers to.
 
-const referencePaths = [
+const sourceReferenceFields = [
   ['spec', 'chartRef'],
   ['spec', 'chart', 'spec', 'sourceRef'],
   ['spec', 'sourceRef'],
@@ -15,20 +15,23 @@ const referencePaths = [
 
 /** Returns the path of the field with which an object refers to its source. */
 export const findReferencePath = (object: TracedMap): Path | undefined =>
-  referencePaths.find((path) => getTracedMap(object, path))
+  sourceReferenceFields.find((fieldPath) => getTracedMap(object, fieldPath))
 
-/** Returns the source of an object, if the host cluster has it. A HelmChart is followed by its own source. */
+/**
+ * Lists the sources behind an object, as far as we have them. Usually that is one. If it is a HelmChart, the
+ * source of that HelmChart is the second item.
+ */
 export function findFluxSources(object: TracedMap, store: ObjectStore): readonly TracedMap[] {
-  const source = findSource(object, store)
-  if (!source) return []
-  const chartSource =
-    getStringOrEmpty(source, ['kind']) === 'HelmChart' ? findSource(source, store) : undefined
-  return chartSource ? [source, chartSource] : [source]
+  const directSource = findDirectSource(object, store)
+  if (!directSource) return []
+  if (getStringOrEmpty(directSource, ['kind']) !== 'HelmChart') return [directSource]
+  const chartSource = findDirectSource(directSource, store)
+  return chartSource ? [directSource, chartSource] : [directSource]
 }
 
-function findSource(object: TracedMap, store: ObjectStore): TracedMap | undefined {
-  const path = findReferencePath(object)
-  if (!path) return undefined
-  const reference = readFluxObjectReference(toObjectFields(object), ...path)
-  return store.find({ ...reference, namespace: reference.namespace ?? '' }, object)
+function findDirectSource(referrer: TracedMap, store: ObjectStore): TracedMap | undefined {
+  const fieldPath = findReferencePath(referrer)
+  if (!fieldPath) return undefined
+  const reference = readFluxObjectReference(toObjectFields(referrer), ...fieldPath)
+  return store.findReferencedObject({ ...reference, namespace: reference.namespace ?? '' }, { referrer })
 }

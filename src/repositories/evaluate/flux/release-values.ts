@@ -22,97 +22,147 @@ import {
   traceJson,
 } from '../traced.ts'
 import { toObjectFields } from '../traced-fields.ts'
-import { readTracedDataKey, isExternalSecret, formatKeyReference, type ObjectStore } from './object-store.ts'
+import { readTracedDataKey, isExternalSecret, formatKeyReference } from './object-data.ts'
+import type { ObjectStore } from './object-store.ts'
 
-// Values are "traced": the `at` of each is its file and line. A text that we cannot read is a placeholder
-// such as `${Secret db, key values.yaml}`. Its `sealed` has the encrypted text, or is empty if the repository
-// lacks it. Readable texts have no `sealed`.
+// Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`. A text that
+// is encrypted or absent is represented by a placeholder, such as `${Secret db, key values.yaml}`.
 
-/**
- * Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`. Those that
- * we cannot read are listed in `missing`.
- */
+type MergedValues = Pick<
+  TracedCluster,
+  'values' | 'unreadableValues' | 'hasValuesFromSecret' | 'gitOpsValuesFiles'
+>
+
+/** The result so far, which each entry of `valuesFrom` updates. */
+interface MergeState {
+  values: TracedMap
+  readonly unreadableValues: UnreadableValuesSource[]
+  hasValuesFromSecret: boolean
+  readonly gitOpsValuesFiles: string[]
+}
+
+/** The `encryptedText` of a placeholder for a text that the repository does not have. */
+const absentEncryptedText = ''
+
+/** Matches a text that is one placeholder and nothing else. */
+const singlePlaceholderPattern = /^\$\{[^}]*\}$/
+
+/** Returns the merged values, and lists the ConfigMaps and Secrets that we cannot read. */
 export function mergeHelmReleaseValues(
   release: TracedMap,
   store: ObjectStore,
-  { reportGap, files }: Repository,
-): Pick<TracedCluster, 'values' | 'unreadableValues' | 'hasValuesFromSecret' | 'gitOpsValuesFiles'> {
-  const missing: UnreadableValuesSource[] = []
-  const gitOpsValuesFiles: string[] = []
-  let hasValuesFromSecret = false
-  const mergeReference = (values: TracedMap, reference: ValuesReference): TracedMap => {
-    const { kind, key, target, isLiteral } = reference
-    const content = readReferencedText(reference, release, store)
-    if (kind === 'Secret' && content?.encryptedText === undefined) hasValuesFromSecret = true
-    if (!content) return values
-    if (target !== null) return setTargetPath(values, target, content, isLiteral)
-    // A ConfigMap that Kustomize generates has a whole file as its text.
-    if (kind === 'ConfigMap' && files.get(content.location.file) === content.value)
-      gitOpsValuesFiles.push(content.location.file)
-    const result = isEntirelyUnknown(content) ? null : parseEmbeddedValues(content)
-    if (result?.ok) return mergeTraced(values, replaceEncryptedValues(result.values, content.encryptedText))
-    missing.push({ name: formatKeyReference(reference, key), encryptedText: content.encryptedText || null })
-    if (result) reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
-    return values
+  repository: Repository,
+): MergedValues {
+  const state: MergeState = {
+    values: createTracedMap(release.location),
+    unreadableValues: [],
+    hasValuesFromSecret: false,
+    gitOpsValuesFiles: [],
+  }
+  const mergeReferences = (references: readonly ValuesReference[]): void => {
+    for (const reference of references) {
+      mergeReferencedText(state, reference, readReferencedText(reference, release, store), repository)
+    }
   }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
-  // Some references are merged `before` the inline values, and others `after` them.
-  const { before, after } = orderFluxValuesReferences(toObjectFields(release), toPlainJson(inlineValues))
-  const baseValues = before.reduce(mergeReference, createTracedMap(release.location))
-  return {
-    values: after.reduce(mergeReference, mergeTraced(baseValues, replaceEncryptedValues(inlineValues))),
-    unreadableValues: missing,
-    hasValuesFromSecret,
-    gitOpsValuesFiles,
-  }
+  const referenceOrder = orderFluxValuesReferences(toObjectFields(release), toPlainJson(inlineValues))
+  mergeReferences(referenceOrder.before)
+  state.values = mergeTraced(state.values, replaceEncryptedValues(inlineValues))
+  mergeReferences(referenceOrder.after)
+  return state
 }
 
 /**
- * Checks whether a text is only a placeholder for encrypted or absent content, as opposed to containing some.
- */
-const isEntirelyUnknown = ({ encryptedText, value }: TracedString): boolean =>
-  encryptedText !== undefined && /^\$\{[^}]*\}$/.test(value)
-
-/**
  * Returns the text that an entry of `valuesFrom` refers to. If we do not have it, returns a placeholder, or
- * null if the entry is optional.
+ * null if Flux would skip the entry.
  */
 function readReferencedText(
   reference: ValuesReference,
   release: TracedMap,
   store: ObjectStore,
 ): TracedString | null {
-  const { index, key, isOptional } = reference
-  const { location } = getTracedValue(release, ['spec', 'valuesFrom', String(index)]) ?? release
-  const object = store.find(
-    { ...reference, namespace: getStringOrEmpty(release, metadataNamespacePath) },
-    release,
+  const entry = getTracedValue(release, ['spec', 'valuesFrom', String(reference.index)])
+  const entryLocation = entry?.location ?? release.location
+  const namespace = getStringOrEmpty(release, metadataNamespacePath)
+  const object = store.findReferencedObject({ ...reference, namespace }, { referrer: release })
+  const content = object && readTracedDataKey(object, reference.key)
+  if (content) {
+    // An encrypted text cannot be edited, so its location is the entry that refers to it.
+    return isOnlyPlaceholder(content) ? { ...content, location: entryLocation } : content
+  }
+  // An ExternalSecret gets its keys from another system, so even an optional key may exist.
+  const isFilledExternally = object !== undefined && isExternalSecret(object)
+  if (reference.isOptional && !isFilledExternally) return null
+  return createEncryptedPlaceholder(
+    formatKeyReference(reference, reference.key),
+    absentEncryptedText,
+    entryLocation,
   )
-  const content = object && readTracedDataKey(object, key)
-  // An encrypted value can only be changed where it is used.
-  if (content) return isEntirelyUnknown(content) ? { ...content, location } : content
-  return isOptional && !(object && isExternalSecret(object))
-    ? null
-    : createEncryptedPlaceholder(formatKeyReference(reference, key), '', location)
+}
+
+function mergeReferencedText(
+  state: MergeState,
+  reference: ValuesReference,
+  content: TracedString | null,
+  repository: Repository,
+): void {
+  // This flag keeps secret values out of our output. It is not needed for placeholders, which reveal nothing.
+  if (reference.kind === 'Secret' && !hasUnreadablePart(content)) state.hasValuesFromSecret = true
+  if (!content) return
+  if (reference.target !== null) {
+    state.values = setAtTargetPath(state.values, content, {
+      targetPath: reference.target,
+      isLiteral: reference.isLiteral,
+    })
+    return
+  }
+  // A ConfigMap that Kustomize generates has a whole file as its text.
+  const filePath = content.location.file
+  const isWholeFile = reference.kind === 'ConfigMap' && repository.files.get(filePath) === content.value
+  if (isWholeFile) state.gitOpsValuesFiles.push(filePath)
+
+  const parsedValues = parseValuesText(content, repository)
+  if (parsedValues) {
+    state.values = mergeTraced(state.values, parsedValues)
+  } else {
+    const name = formatKeyReference(reference, reference.key)
+    state.unreadableValues.push({ name, encryptedText: content.encryptedText || null })
+  }
+}
+
+/** Returns null if the text is only a placeholder, or if it is not valid, which is reported. */
+function parseValuesText(content: TracedString, repository: Repository): TracedMap | null {
+  if (isOnlyPlaceholder(content)) return null
+  const result = parseEmbeddedValues(content)
+  if (result.ok) return replaceEncryptedValues(result.values, content.encryptedText)
+  repository.reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
+  return null
 }
 
 /** Sets the value at a `targetPath`, which Flux reads like Helm's `--set`. */
-function setTargetPath(
-  values: TracedMap,
-  target: string,
+function setAtTargetPath(
+  baseValues: TracedMap,
   content: TracedString,
-  isLiteral: boolean,
+  { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
-  const isSingleValue =
-    isLiteral || content.encryptedText !== undefined || hasEncryptedPlaceholder(content.value)
-  const { text, kind } = buildTargetPathOption(target, content.value, isSingleValue)
-  return parseSetOption(text, kind).assignments.reduce(
-    (result, { pathSegments, value }) =>
-      setInTracedMap(
-        result,
-        pathSegments,
-        isSingleValue ? { ...content, locateLine: undefined } : traceJson(value, content.location),
-      ),
-    values,
-  )
+  const isTakenVerbatim = isLiteral || hasUnreadablePart(content) || hasEncryptedPlaceholder(content.value)
+  const setOption = buildTargetPathOption(targetPath, content.value, isTakenVerbatim)
+  let values = baseValues
+  for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
+    // A verbatim text is one value, so its lines need no locations of their own.
+    const tracedValue = isTakenVerbatim
+      ? { ...content, locateLine: undefined }
+      : traceJson(value, content.location)
+    values = setInTracedMap(values, pathSegments, tracedValue)
+  }
+  return values
+}
+
+/** Checks whether a text is a placeholder, or contains one. Only such texts have an `encryptedText`. */
+function hasUnreadablePart(content: TracedString | null): boolean {
+  return content?.encryptedText !== undefined
+}
+
+function isOnlyPlaceholder(content: TracedString): boolean {
+  return hasUnreadablePart(content) && singlePlaceholderPattern.test(content.value)
 }

@@ -1,11 +1,11 @@
 import { t } from '../../../i18n/index.ts'
-import { writeScalar } from '../../../core/text/go/write-scalar.ts'
-import { parseYaml } from '../../../core/text/values/yaml.ts'
 import { NotEvaluatedError } from '../argo/not-evaluated.ts'
 import { openTemplates, type ParameterTemplates } from '../argo/parameter-templates.ts'
 import { isKind, metadataNamespacePath, formatObjectTitle, type Repository } from '../repository.ts'
 import { parseEmbeddedYaml } from '../read-traced.ts'
 import {
+  getStringOrEmpty,
+  type FileLine,
   getTracedValue,
   isTracedMap,
   getTracedItems,
@@ -19,120 +19,167 @@ import {
   type TracedScalar,
   traceJson,
 } from '../traced.ts'
+import { parseYamlFieldValue, printSingleLineYaml } from './yaml-scalars.ts'
 
-// Evaluates a ResourceSet of the Flux Operator, which renders its templates once for each of its inputs.
-// Values are "traced": the `at` of each is its file and line.
+// Evaluates a ResourceSet of the Flux Operator, which renders its templates once for each of its inputs. The
+// templates are converted to Go templates, so that the code for Argo CD's ApplicationSets can render them.
+// Source: fluxoperator.dev/docs/crd.
+
+interface RenderContext {
+  readonly renderer: ParameterTemplates
+  readonly input: TracedMap
+}
 
 /** For the limit on the work for a repository, this many characters count as one step. */
 const charactersPerWorkStep = 10
 
+const actionOpening = '<<'
+const actionClosing = '>>'
+/** Matches a string that consists of one input, such as `<< inputs.name | quote >>`. */
+const singleInputPattern = /^<< *inputs\.(?<inputName>[\w.]+) *(?:\| *\w+ *)?>>$/
+/** Matches the word `inputs`, but not in `myinputs`, `.inputs`, `$inputs` or `"inputs"`. */
+const inputsWordPattern = /(?<![\w.$"])inputs\b/g
+
 export const isResourceSet = (object: TracedMap): boolean =>
   isKind(object, 'fluxcd.controlplane.io', 'ResourceSet')
 
-/** Returns the objects that a ResourceSet creates. Source: fluxoperator.dev/docs/crd. */
+/** Returns the objects that a ResourceSet creates. What we cannot evaluate is reported as a gap. */
 export function expandResourceSet(resourceSet: TracedMap, repository: Repository): readonly TracedMap[] {
-  const report = (message: string, { mayBeCorrect = false } = {}): void =>
-    repository.reportGap({
-      ...resourceSet.location,
-      reason: t`${formatObjectTitle(resourceSet)} is not fully evaluated. ${message}`,
-      isOurLimitation: mayBeCorrect,
-    })
+  const reportGap = (message: string, { isOurLimitation }: { readonly isOurLimitation: boolean }): void => {
+    const reason = t`${formatObjectTitle(resourceSet)} is not fully evaluated. ${message}`
+    repository.reportGap({ ...resourceSet.location, reason, isOurLimitation })
+  }
   const inputs = getTracedMaps(resourceSet, ['spec', 'inputs'])
   const isPermuted = getTracedString(resourceSet, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
-  if (isPermuted || getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0) {
-    report(t`Inputs from providers, and combinations of inputs, are unknown.`, { mayBeCorrect: true })
+  const hasInputProviders = getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0
+  if (isPermuted || hasInputProviders) {
+    reportGap(t`Inputs from providers, and combinations of inputs, are unknown.`, { isOurLimitation: true })
     if (isPermuted || inputs.length === 0) return []
   }
-  // The templates are converted to Go templates, so that the code for Argo CD's ApplicationSets can render
-  // them.
-  const spec = { goTemplate: true, goTemplateOptions: ['missingkey=error'] }
-  const templates = openTemplates(traceJson({ spec }, resourceSet.location))
-  // Resources can be in `spec` itself, and in each of its `steps`. Without inputs, they are rendered once.
-  const steps = [getTracedValue(resourceSet, ['spec']), ...getTracedItems(resourceSet, ['spec', 'steps'])]
-  const objects = new Map<string, TracedMap>()
+  // Without inputs, the resources are rendered once.
+  const inputsToRender = inputs.length > 0 ? inputs : [createTracedMap(resourceSet.location)]
   try {
-    for (const input of inputs.length > 0 ? inputs : [createTracedMap(resourceSet.location)])
-      for (const object of steps.flatMap((step) => renderStep(step, { templates, input }))) {
-        repository.chargeWorkBudget(measureTracedSize(object) / charactersPerWorkStep)
-        const key = `${formatObjectTitle(object)} ${getTracedString(object, metadataNamespacePath)?.value}`
-        if (!isDisabled(object) && !objects.has(key)) objects.set(key, object)
-      }
+    return renderUniqueObjects(resourceSet, inputsToRender, repository)
   } catch (error) {
     if (!(error instanceof NotEvaluatedError)) throw error
-    report(error.message)
+    reportGap(error.message, { isOurLimitation: false })
     return []
   }
-  return [...objects.values()]
 }
 
-const isDisabled = (object: TracedMap): boolean =>
-  getTracedString(object, ['metadata', 'annotations', 'fluxcd.controlplane.io/reconcile'])?.value ===
-  'disabled'
-
-interface RenderContext {
-  readonly templates: ParameterTemplates
-  readonly input: TracedMap
+/**
+ * Renders the resources for each input. If several objects have the same kind, name and namespace, the first
+ * one counts.
+ */
+function renderUniqueObjects(
+  resourceSet: TracedMap,
+  inputs: readonly TracedMap[],
+  repository: Repository,
+): readonly TracedMap[] {
+  const renderer = createStrictGoRenderer(resourceSet.location)
+  // Resources can be in `spec` itself, and in each item of `spec.steps`.
+  const sections = [getTracedValue(resourceSet, ['spec']), ...getTracedItems(resourceSet, ['spec', 'steps'])]
+  const objectsByKey = new Map<string, TracedMap>()
+  for (const input of inputs) {
+    const objects = sections.flatMap((section) => renderSection(section, { renderer, input }))
+    for (const object of objects) {
+      repository.chargeWorkBudget(measureTracedSize(object) / charactersPerWorkStep)
+      const key = `${formatObjectTitle(object)} ${getTracedString(object, metadataNamespacePath)?.value}`
+      if (!isDisabled(object) && !objectsByKey.has(key)) objectsByKey.set(key, object)
+    }
+  }
+  return [...objectsByKey.values()]
 }
 
-function renderStep(step: TracedValue | undefined, context: RenderContext): readonly TracedMap[] {
-  const text = getTracedString(step, ['resourcesTemplate'])
-  const result = text && parseEmbeddedYaml(renderText(text, context))
-  if (result && !result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
-  return [
-    ...getTracedItems(step, ['resources']).map((resource) => renderResource(resource, context)),
-    ...(result?.documents ?? []),
-  ].filter(isTracedMap)
+/**
+ * Creates a renderer for Go templates that fails on a missing key. It takes its options from an
+ * ApplicationSet, so we make one up.
+ */
+function createStrictGoRenderer(location: FileLine): ParameterTemplates {
+  const applicationSet = { spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'] } }
+  return openTemplates(traceJson(applicationSet, location))
+}
+
+function isDisabled(object: TracedMap): boolean {
+  return (
+    getStringOrEmpty(object, ['metadata', 'annotations', 'fluxcd.controlplane.io/reconcile']) === 'disabled'
+  )
+}
+
+function renderSection(section: TracedValue | undefined, context: RenderContext): readonly TracedMap[] {
+  const templateDocuments = renderResourcesTemplate(section, context)
+  const resources = getTracedItems(section, ['resources']).map((resource) =>
+    renderResource(resource, context),
+  )
+  return [...resources, ...templateDocuments].filter(isTracedMap)
+}
+
+/** Renders `resourcesTemplate`, which is one string with any number of YAML documents. */
+function renderResourcesTemplate(
+  section: TracedValue | undefined,
+  context: RenderContext,
+): readonly TracedValue[] {
+  const template = getTracedString(section, ['resourcesTemplate'])
+  if (!template) return []
+  const result = parseEmbeddedYaml(renderText(template, context))
+  if (!result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
+  return result.documents
 }
 
 /**
  * Returns a copy even if the resource has no templates, because each rendering creates an object of its own.
  */
-const renderResource = (resource: TracedValue, context: RenderContext): TracedValue =>
-  mapScalarsAndKeys(
-    { ...resource },
-    (scalar) => renderScalar(scalar, context),
-    (key) => String(renderText(key, context).value),
-  )
+function renderResource(resource: TracedValue, context: RenderContext): TracedValue {
+  const renderValue = (scalar: TracedScalar) => renderScalar(scalar, context)
+  const renderKey = (key: TracedScalar) => String(renderText(key, context).value)
+  return mapScalarsAndKeys({ ...resource }, renderValue, renderKey)
+}
 
 /**
  * The operator renders the YAML text of a resource, so a string such as `<< inputs.count >>` can become a
  * number.
  */
-function renderScalar(node: TracedScalar, context: RenderContext): TracedValue {
-  const { value } = node
-  if (typeof value !== 'string' || !value.includes('<<')) return node
-  if (value.includes('\n')) return renderText(node, context)
-  const yamlText = writeScalar(value, { column: 0, indent: 0, simpleKey: true })
-  const parsed = parseYaml(`value: ${renderText({ ...node, value: yamlText }, context).value}`)
-  if (!parsed.ok) throw new NotEvaluatedError(t`The template fails: ${parsed.message}`)
-  // A string that consists of one input, such as `<< inputs.name | quote >>`, gets the line of that input.
-  const name = /^<< *inputs\.([\w.]+) *(?:\| *\w+ *)?>>$/.exec(value)?.[1]
-  const at = name === undefined ? undefined : getTracedValue(context.input, name.split('.'))?.location
-  return traceJson((parsed.value as { readonly value: string }).value, at ?? node.location)
+function renderScalar(scalar: TracedScalar, context: RenderContext): TracedValue {
+  const template = scalar.value
+  if (typeof template !== 'string' || !template.includes(actionOpening)) return scalar
+  if (template.includes('\n')) return renderText(scalar, context)
+  const yamlTemplate = { ...scalar, value: printSingleLineYaml(template) }
+  const renderedYaml = String(renderText(yamlTemplate, context).value)
+  const result = parseYamlFieldValue(renderedYaml)
+  if (!result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
+  return traceJson(result.value, findSingleInputLocation(template, context.input) ?? scalar.location)
 }
 
-function renderText(scalar: TracedScalar, { templates, input }: RenderContext): TracedScalar {
-  const text = String(scalar.value)
-  if (!text.includes('<<')) return scalar
-  const replaceText = (value: string): TracedScalar => ({ ...scalar, value })
-  return templates.fill(replaceText(convertToGoTemplate(text)), input)
+/** Returns the line of the input, if a template consists of just one. */
+function findSingleInputLocation(template: string, input: TracedMap): FileLine | undefined {
+  const { inputName } = singleInputPattern.exec(template)?.groups ?? {}
+  if (inputName === undefined) return undefined
+  return getTracedValue(input, inputName.split('.'))?.location
 }
 
-/** Braces are plain text for the operator. */
-const escapeBraces = (part: string): string => part.replaceAll('{', '{{"{"}}')
+function renderText(scalar: TracedScalar, { renderer, input }: RenderContext): TracedScalar {
+  if (!String(scalar.value).includes(actionOpening)) return scalar
+  return renderer.fill(convertToGoTemplate(scalar), input)
+}
 
 /**
- * Converts a template of the operator, which has its actions in `<< >>` and its data in `inputs`, to a normal
- * Go template.
+ * Converts a template of the operator to a normal Go template: `app-<< inputs.name >>` becomes
+ * `app-{{ $.name }}`.
  */
-function convertToGoTemplate(text: string): string {
-  const [leadingText = '', ...parts] = text.split('<<')
-  const actions = parts.map((part) => {
-    const end = part.indexOf('>>')
-    if (end < 0) throw new NotEvaluatedError(t`The template fails: ${'unclosed action'}`)
-    // `inputs.name` becomes `$.name`. In a replacement, `$$` stands for one dollar sign.
-    const action = part.slice(0, end).replaceAll(/(?<![\w.$"])inputs\b/g, '$$')
-    return `{{${action}}}${escapeBraces(part.slice(end + 2))}`
-  })
-  return escapeBraces(leadingText) + actions.join('')
+function convertToGoTemplate(template: TracedScalar): TracedScalar {
+  const [leadingText = '', ...partsAfterOpening] = String(template.value).split(actionOpening)
+  let goTemplate = escapeBraces(leadingText)
+  for (const part of partsAfterOpening) {
+    const actionEnd = part.indexOf(actionClosing)
+    if (actionEnd < 0) throw new NotEvaluatedError(t`The template fails: ${'unclosed action'}`)
+    const action = part.slice(0, actionEnd).replaceAll(inputsWordPattern, () => '$')
+    const textAfterAction = part.slice(actionEnd + actionClosing.length)
+    goTemplate += `{{${action}}}${escapeBraces(textAfterAction)}`
+  }
+  return { ...template, value: goTemplate }
+}
+
+/** Braces are plain text for the operator, so Go must print them instead of interpreting them. */
+function escapeBraces(text: string): string {
+  return text.replaceAll('{', '{{"{"}}')
 }

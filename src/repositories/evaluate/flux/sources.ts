@@ -7,12 +7,41 @@ import {
   type Repository,
 } from '../repository.ts'
 import { getStringOrEmpty, getTracedString, type TracedMap } from '../traced.ts'
-import { listGeneratedArtifacts, findOriginalFolder } from './artifacts.ts'
+import { listGeneratedArtifacts, findOriginalFolder, type FluxSourceFolder } from './artifacts.ts'
 import { type FallbackObjectFinder, createNearestObjectFinder } from './object-store.ts'
 
-// Decides whether the folder that a Flux Kustomization applies is in this repository. A Kustomization only
-// names a source, such as a GitRepository, and the files do not say which source is the repository that we
-// are reading.
+// Answers questions about the sources of Flux, above all whether the folder that a Kustomization applies is
+// in this repository. A Kustomization only names a source, such as a GitRepository, and the files do not say
+// which source is the repository that we are reading.
+
+/**
+ * The facts that the Flux objects of a repository reveal about their sources. Sources are identified by name.
+ */
+interface SourceIndex {
+  /**
+   * A source can have several Git repositories, because host clusters may use one name for different ones.
+   */
+  readonly gitNamesBySource: ReadonlyMap<string, ReadonlySet<string>>
+  /** The sources from which Flux is bootstrapped. We assume that they are this repository. */
+  readonly bootstrapSources: ReadonlySet<string>
+  /** The names of the Git repositories behind `bootstrapSources`. */
+  readonly bootstrapGitNames: ReadonlySet<string>
+  /**
+   * A source is in here if some Kustomization takes a subfolder from it that also exists in this repository.
+   */
+  readonly sourcesWithLocalFolders: ReadonlySet<string>
+  /** Finds an artifact: a source that an ArtifactGenerator builds by copying folders from other sources. */
+  readonly findArtifact: FallbackObjectFinder
+}
+
+/** Matches the start of a Flux variable (`${`), a Go template (`{{`) or a ResourceSet template (`<<`). */
+const placeholderPattern = /\$\{|\{\{|<</
+/** Matches `flux` and `flux-system`, the usual names of the Kustomization that installs Flux itself. */
+const bootstrapNamePattern = /^flux(?:-system)?$/
+const yamlExtensionPattern = /\.ya?ml$/
+const disableDigestsFeatureGate = 'DisableChartDigestTracking=true'
+
+const getSourceIndex = memoizePerObject(indexSources)
 
 export const isFluxInstance = (object: TracedMap): boolean =>
   isKind(object, 'fluxcd.controlplane.io', 'FluxInstance')
@@ -20,127 +49,146 @@ export const isFluxInstance = (object: TracedMap): boolean =>
 /**
  * A FluxInstance counts too, because the Flux Operator creates the first Kustomization from its `spec.sync`.
  */
-export const isFluxKustomization = (object: TracedMap): boolean =>
-  isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization') ||
-  (isFluxInstance(object) && getTracedString(object, ['spec', 'sync', 'path']) !== null)
+export function isFluxKustomization(object: TracedMap): boolean {
+  if (isFluxInstance(object)) return getTracedString(object, ['spec', 'sync', 'path']) !== null
+  return isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization')
+}
 
 /** Returns the folder that a Flux Kustomization names in its source. */
-export const getKustomizationPath = (object: TracedMap): string =>
-  toNormalizedPath(
-    (getTracedString(object, ['spec', 'path']) ?? getTracedString(object, ['spec', 'sync', 'path']))?.value ??
-      '',
-  )
+export function getKustomizationPath(object: TracedMap): string {
+  const folder =
+    getTracedString(object, ['spec', 'path']) ?? getTracedString(object, ['spec', 'sync', 'path'])
+  return toNormalizedPath(folder?.value ?? '')
+}
 
-export const getKustomizationSource = (object: TracedMap): string =>
-  (
+export function getKustomizationSource(object: TracedMap): string {
+  const sourceName =
     getTracedString(object, ['spec', 'sourceRef', 'name']) ??
     getTracedString(object, ['spec', 'sync', 'name'])
-  )?.value ?? 'flux-system'
-
-/** The facts that the Flux objects of a repository reveal about their sources. */
-interface SourceIndex {
-  /**
-   * The names of the Git repositories behind each source name. Host clusters may use one name for different
-   * ones.
-   */
-  readonly repositories: ReadonlyMap<string, ReadonlySet<string>>
-  /** The sources from which Flux is bootstrapped. We assume that they are this repository. */
-  readonly bootstrapSources: ReadonlySet<string>
-  /** The names of the Git repositories behind `bootstrapSources`. */
-  readonly ownRepositories: ReadonlySet<string>
-  /** The sources of which a Kustomization applies a folder that exists here. */
-  readonly sourcesWithLocalFolders: ReadonlySet<string>
-  readonly findArtifact: FallbackObjectFinder
+  return sourceName?.value ?? 'flux-system'
 }
-
-/**
- * Returns the last part of a GitRepository's URL. The rest differs between SSH, HTTPS and mirrors, so it is
- * not compared.
- */
-function readRepositoryName(object: TracedMap): string | null {
-  const specPath = isFluxInstance(object) ? ['spec', 'sync'] : ['spec']
-  const kind = getTracedString(object, isFluxInstance(object) ? [...specPath, 'kind'] : ['kind'])?.value
-  const url = getTracedString(object, [...specPath, 'url'])?.value
-  if (kind !== 'GitRepository' || url === undefined) return null
-  const hasPlaceholder = /\$\{|\{\{|<</.test(url)
-  if (hasPlaceholder) return null
-  const name = url.split('/').findLast((part) => part !== '') ?? ''
-  return name.replace(/\.git$/, '').toLowerCase()
-}
-
-const indexSources = memoizePerObject((repository: Repository): SourceIndex => {
-  const objects = [...repository.files]
-    .filter(
-      ([path, text]) => /\.ya?ml$/.test(path) && text.includes('fluxcd.') && repository.isValidYaml(path),
-    )
-    .flatMap(([path]) => readFileObjects(repository, path, 'kustomize'))
-  const repositories = new Map<string, Set<string>>()
-  const bootstrapSources = new Set(['flux-system'])
-  const sourcesWithLocalFolders = new Set<string>()
-  for (const object of objects) {
-    const isApplier = isFluxKustomization(object)
-    const source = isApplier ? getKustomizationSource(object) : getStringOrEmpty(object, metadataNamePath)
-    const name = readRepositoryName(object)
-    if (name !== null) repositories.set(source, (repositories.get(source) ?? new Set<string>()).add(name))
-    if (!isApplier) continue
-    const path = getKustomizationPath(object)
-    if (path !== '' && repository.listFolder(path).length > 0) sourcesWithLocalFolders.add(source)
-    if (isFluxInstance(object) || /^flux(?:-system)?$/.test(getStringOrEmpty(object, metadataNamePath)))
-      bootstrapSources.add(source)
-  }
-  const ownRepositories = new Set(
-    [...bootstrapSources].flatMap((source) => [...(repositories.get(source) ?? [])]),
-  )
-  const findArtifact = createNearestObjectFinder(objects.flatMap(listGeneratedArtifacts))
-  return { repositories, bootstrapSources, ownRepositories, sourcesWithLocalFolders, findArtifact }
-})
 
 /**
  * Returns the folder of this repository that a Flux Kustomization applies. Returns null if it belongs to
  * another repository, even if this one has the same path.
  */
 export function findAppliedFolder(kustomization: TracedMap, repository: Repository): string | null {
-  const reference = {
-    source: getKustomizationSource(kustomization),
-    path: getKustomizationPath(kustomization),
-  }
-  const kind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
-  const artifact = indexSources(repository).findArtifact(
-    { kind, name: reference.source, namespace: '' },
+  const sourceName = getKustomizationSource(kustomization)
+  const folder = getKustomizationPath(kustomization)
+  const sourceKind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
+  const referenceWithoutNamespace = { kind: sourceKind, name: sourceName, namespace: '' }
+  const artifact = getSourceIndex(repository).findArtifact(
+    referenceWithoutNamespace,
     kustomization.location.file,
   )
-  const folder = artifact ? findOriginalFolder(artifact, reference.path) : reference
-  return folder && isOwnFolder(folder, kustomization, repository) ? folder.path : null
+  const origin = artifact ? findOriginalFolder(artifact, folder) : { sourceName, folder }
+  return origin && isInThisRepository(origin, kustomization, repository) ? origin.folder : null
 }
 
-function isOwnFolder(
-  { source, path }: { readonly source: string; readonly path: string },
+/**
+ * Guesses whether a folder of a source is the folder with the same path here. The strongest evidence comes
+ * first.
+ */
+function isInThisRepository(
+  { sourceName, folder }: FluxSourceFolder,
   kustomization: TracedMap,
   repository: Repository,
 ): boolean {
-  if (repository.listFolder(path).length === 0) return false
-  const { repositories, bootstrapSources, ownRepositories, sourcesWithLocalFolders } =
-    indexSources(repository)
-  if (bootstrapSources.has(source)) return true
-  const names = repositories.get(source)
-  if (names && ownRepositories.size > 0) return [...names].some((name) => ownRepositories.has(name))
-  if (path !== '' || sourcesWithLocalFolders.has(source)) return true
-  // The root exists in every repository, so it proves nothing. But a Kustomization that applies its own
-  // repository would not move itself and everything else into one namespace.
+  const hasSuchFolder = repository.listFolder(folder).length > 0
+  if (!hasSuchFolder) return false
+  const { gitNamesBySource, bootstrapSources, bootstrapGitNames, sourcesWithLocalFolders } =
+    getSourceIndex(repository)
+  if (bootstrapSources.has(sourceName)) return true
+
+  const gitNames = gitNamesBySource.get(sourceName)
+  const canCompareGitNames = gitNames !== undefined && bootstrapGitNames.size > 0
+  if (canCompareGitNames) return [...gitNames].some((gitName) => bootstrapGitNames.has(gitName))
+
+  // A subfolder that exists here is evidence enough, but the root exists in every repository.
+  const isSubfolder = folder !== ''
+  if (isSubfolder || sourcesWithLocalFolders.has(sourceName)) return true
+
+  const isAnotherSourceLocal = sourcesWithLocalFolders.size > 0
+  if (isAnotherSourceLocal) return false
+  // Applying the root of this repository with a `targetNamespace` would move all objects, including the
+  // Kustomization itself, into that namespace. That is unlikely to be meant.
+  return getTracedString(kustomization, ['spec', 'targetNamespace']) === null
+}
+
+function indexSources(repository: Repository): SourceIndex {
+  const objects = readObjectsOfFluxFiles(repository)
+  const gitNamesBySource = indexGitNames(objects)
+  const bootstrapSources = new Set(['flux-system'])
+  const sourcesWithLocalFolders = new Set<string>()
+  for (const kustomization of objects.filter(isFluxKustomization)) {
+    const sourceName = getKustomizationSource(kustomization)
+    const folder = getKustomizationPath(kustomization)
+    const isLocalSubfolder = folder !== '' && repository.listFolder(folder).length > 0
+    if (isLocalSubfolder) sourcesWithLocalFolders.add(sourceName)
+    if (isBootstrapKustomization(kustomization)) bootstrapSources.add(sourceName)
+  }
+  const bootstrapGitNames = new Set(
+    [...bootstrapSources].flatMap((sourceName) => [...(gitNamesBySource.get(sourceName) ?? [])]),
+  )
+  const findArtifact = createNearestObjectFinder(objects.flatMap(listGeneratedArtifacts))
+  return { gitNamesBySource, bootstrapSources, bootstrapGitNames, sourcesWithLocalFolders, findArtifact }
+}
+
+/** Reads the valid YAML files that mention an API group of Flux, with the YAML rules of Kustomize. */
+function readObjectsOfFluxFiles(repository: Repository): readonly TracedMap[] {
+  const isFluxFile = (filePath: string, text: string): boolean =>
+    yamlExtensionPattern.test(filePath) && text.includes('fluxcd.') && repository.isValidYaml(filePath)
+  return [...repository.files]
+    .filter(([filePath, text]) => isFluxFile(filePath, text))
+    .flatMap(([filePath]) => readFileObjects(repository, filePath, 'kustomize'))
+}
+
+function isBootstrapKustomization(kustomization: TracedMap): boolean {
   return (
-    sourcesWithLocalFolders.size === 0 && getTracedString(kustomization, ['spec', 'targetNamespace']) === null
+    isFluxInstance(kustomization) ||
+    bootstrapNamePattern.test(getStringOrEmpty(kustomization, metadataNamePath))
   )
 }
 
-const digestFeatureGate = 'DisableChartDigestTracking=true'
-
-const enablesFeatureGate = ([path, text]: readonly [string, string]): boolean =>
-  !path.endsWith('.md') &&
-  text.includes(digestFeatureGate) &&
-  text.split('\n').some((line) => line.split('#', 1)[0]?.includes(digestFeatureGate))
+function indexGitNames(objects: readonly TracedMap[]): SourceIndex['gitNamesBySource'] {
+  const gitNamesBySource = new Map<string, Set<string>>()
+  for (const object of objects) {
+    const gitName = readGitName(object)
+    if (gitName === null) continue
+    const sourceName = isFluxKustomization(object)
+      ? getKustomizationSource(object)
+      : getStringOrEmpty(object, metadataNamePath)
+    const gitNames = gitNamesBySource.get(sourceName) ?? new Set<string>()
+    gitNamesBySource.set(sourceName, gitNames.add(gitName))
+  }
+  return gitNamesBySource
+}
 
 /**
- * Checks whether helm-controller adds digests to chart versions. It does, unless a file enables the feature
- * gate above.
+ * Returns `fleet` for a GitRepository or FluxInstance with the URL `ssh://git@example.com/team/Fleet.git`.
+ * The rest of a URL differs between SSH, HTTPS and mirrors, so it is not compared.
  */
-export const tracksDigests = memoizePerObject(({ files }: Repository) => ![...files].some(enablesFeatureGate))
+function readGitName(object: TracedMap): string | null {
+  const kind = getStringOrEmpty(object, isFluxInstance(object) ? ['spec', 'sync', 'kind'] : ['kind'])
+  const url = getStringOrEmpty(object, isFluxInstance(object) ? ['spec', 'sync', 'url'] : ['spec', 'url'])
+  if (kind !== 'GitRepository' || url === '' || placeholderPattern.test(url)) return null
+  const lastSegment = url.split('/').findLast((segment) => segment !== '') ?? ''
+  return lastSegment.replace(/\.git$/, '').toLowerCase()
+}
+
+/**
+ * Checks whether Flux's helm-controller adds the digest of an OCI source to chart versions. It does, unless
+ * some file sets the feature gate that turns this off.
+ */
+export const tracksDigests = memoizePerObject(
+  ({ files }: Repository) => ![...files].some(([filePath, text]) => disablesDigestTracking(filePath, text)),
+)
+
+/** A mention in Markdown or in a comment does not count. */
+function disablesDigestTracking(filePath: string, text: string): boolean {
+  if (filePath.endsWith('.md') || !text.includes(disableDigestsFeatureGate)) return false
+  return text.split('\n').some((line) => {
+    const [textBeforeComment = ''] = line.split('#', 1)
+    return textBeforeComment.includes(disableDigestsFeatureGate)
+  })
+}

@@ -1,6 +1,4 @@
-import { writeScalar } from '../../../core/text/go/write-scalar.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
-import { parseYaml } from '../../../core/text/values/yaml.ts'
 import { BuildError } from '../kustomize/resource.ts'
 import {
   mapScalarsAndKeys,
@@ -11,54 +9,84 @@ import {
   type TracedScalar,
   traceJson,
 } from '../traced.ts'
-import { expandVariables, type FluxVariables } from './expand-variables.ts'
+import {
+  expandVariables,
+  type FluxVariable,
+  type FluxVariables,
+  hasFluxVariableSyntax,
+} from './expand-variables.ts'
+import { parseYamlFieldValue, printSingleLineYaml } from './yaml-scalars.ts'
+
+// Replaces the `${name}` variables in a Kubernetes object, as a Flux Kustomization does after its build. A
+// variable from an encrypted or absent Secret cannot be read, so its value is a placeholder, and it has an
+// `encryptedText`.
 
 const optOutKey = 'kustomize.toolkit.fluxcd.io/substitute'
 
 /**
- * Replaces the `${name}` variables in an object as a Flux Kustomization does, unless a label or annotation
- * disables that.
+ * Replaces the variables in the keys and values of an object, unless a label or annotation disables that.
+ * @throws BuildError if a value becomes too long, or is no longer valid YAML
  */
 export function substituteObject(object: TracedMap, variables: FluxVariables): TracedMap {
   const isOptedOut = ['labels', 'annotations'].some(
     (field) => getTracedString(object, ['metadata', field, optOutKey])?.value === 'disabled',
   )
   if (isOptedOut) return object
-  return mapScalarsAndKeys(
-    object,
-    (scalar) => substituteText(scalar, variables),
-    ({ value: key }) => (key.includes('${') ? expandVariables(key, variables).text : key),
-  )
+  const substituteValue = (scalar: TracedScalar) => substituteScalar(scalar, variables)
+  const substituteKey = ({ value: key }: { readonly value: string }) =>
+    key.includes('${') ? expandVariables(key, variables).text : key
+  return mapScalarsAndKeys(object, substituteValue, substituteKey)
+}
+
+function substituteScalar(scalar: TracedScalar, variables: FluxVariables): TracedValue {
+  const template = scalar.value
+  if (typeof template !== 'string' || !hasFluxVariableSyntax(template)) return scalar
+  if (!template.includes('\n')) return substituteSingleLine(template, scalar, variables)
+  // Several lines are a block of text in YAML, which stays a string whatever its variables contain.
+  const { text, usedVariables } = expandWithinSizeLimit(template, scalar, variables)
+  return addEncryptedTexts({ ...scalar, value: text }, usedVariables)
 }
 
 /**
  * Flux replaces variables in the YAML text of an object, so the result can have another type, as in
  * `replicas: ${count}`.
  */
-function substituteText(scalar: TracedScalar, variables: FluxVariables): TracedValue {
-  const source = scalar.value
-  if (typeof source !== 'string' || !/\$[${]/.test(source)) return scalar
-  const isMultiline = source.includes('\n')
-  const yamlText = isMultiline ? source : writeScalar(source, { column: 0, indent: 0, simpleKey: true })
-  const { text, usedVariables, isWhole: isOneVariable } = expandVariables(yamlText, variables)
-  const [firstVariable] = usedVariables
-  // A variable that is only a placeholder has its encrypted text in `sealed`. The result keeps those texts,
-  // so that a change of them is noticed.
-  const sealed = usedVariables.flatMap((variable) => variable.encryptedText ?? []).join('\n')
-  // A value that consists of one readable variable gets the line of that variable.
-  const at =
-    isOneVariable && firstVariable?.encryptedText === undefined
-      ? (firstVariable?.location ?? scalar.location)
-      : scalar.location
-  if (text.length > inputLimits.textCharacters)
-    throw new BuildError(`${formatFileLine(scalar.location)} is longer than 1 MiB with its variables`)
-  if (isMultiline) return { ...scalar, value: text, ...(sealed !== '' && { encryptedText: sealed }) }
-  const parsed = parseYaml(`value: ${text}`)
-  if (!parsed.ok)
+function substituteSingleLine(template: string, scalar: TracedScalar, variables: FluxVariables): TracedValue {
+  const { text, usedVariables, isSingleVariable } = expandWithinSizeLimit(
+    printSingleLineYaml(template),
+    scalar,
+    variables,
+  )
+  const result = parseYamlFieldValue(text)
+  if (!result.ok) {
     throw new BuildError(
       `${formatFileLine(scalar.location)} is not valid YAML after the substitution of variables`,
     )
-  const value = (parsed.value as { readonly value: string }).value
-  const traced = traceJson(value, at)
-  return traced.kind === 'scalar' && sealed !== '' ? { ...traced, encryptedText: sealed } : traced
+  }
+  // A value that consists of one readable variable is changed on the line of that variable.
+  const singleVariable = isSingleVariable ? usedVariables[0] : undefined
+  const isOneReadableVariable = singleVariable !== undefined && singleVariable.encryptedText === undefined
+  const location = isOneReadableVariable ? singleVariable.location : scalar.location
+  const value = traceJson(result.value, location)
+  return value.kind === 'scalar' ? addEncryptedTexts(value, usedVariables) : value
+}
+
+function expandWithinSizeLimit(template: string, { location }: TracedScalar, variables: FluxVariables) {
+  const expansion = expandVariables(template, variables)
+  if (expansion.text.length > inputLimits.textCharacters) {
+    throw new BuildError(`${formatFileLine(location)} is longer than 1 MiB with its variables`)
+  }
+  return expansion
+}
+
+/**
+ * Keeps the encrypted texts of the variables in a value, so that a change of them is noticed although their
+ * placeholders stay the same.
+ */
+function addEncryptedTexts(scalar: TracedScalar, usedVariables: readonly FluxVariable[]): TracedScalar {
+  const encryptedText = usedVariables
+    .map((variable) => variable.encryptedText)
+    .filter((text) => text !== undefined)
+    .join('\n')
+  return encryptedText === '' ? scalar : { ...scalar, encryptedText }
 }

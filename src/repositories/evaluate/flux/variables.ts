@@ -6,86 +6,117 @@ import {
   getTracedItems,
   getTracedMap,
   getStringOrEmpty,
-  getTracedString,
   type TracedMap,
+  type TracedScalar,
 } from '../traced.ts'
 import type { FluxVariable, FluxVariables } from './expand-variables.ts'
-import {
-  readTracedDataKey,
-  hasDataKeys,
-  isExternalSecret,
-  formatKeyReference,
-  type ObjectName,
-  type ObjectStore,
-} from './object-store.ts'
+import { readTracedDataKey, hasDataKeys, isExternalSecret, formatKeyReference } from './object-data.ts'
+import type { ObjectName, ObjectStore } from './object-store.ts'
 
 // Collects the variables that a Flux Kustomization substitutes: those in `postBuild.substitute`, and those in
 // the ConfigMaps and Secrets of `postBuild.substituteFrom`.
 
+/** An entry of `substituteFrom`. */
 interface VariableSource extends ObjectName {
   readonly isOptional: boolean
-  /** The ConfigMap or Secret, if the host cluster has it. */
-  readonly holder: TracedMap | undefined
+  /** The ConfigMap or Secret, if we have found it. */
+  readonly sourceObject: TracedMap | undefined
 }
 
-/** Lists the ConfigMaps and Secrets in `substituteFrom`. */
-export const listVariableSources = (
-  kustomization: TracedMap,
-  store: ObjectStore,
-): readonly VariableSource[] =>
-  getTracedItems(kustomization, ['spec', 'postBuild', 'substituteFrom']).map((item) => {
-    const name = {
-      kind: getStringOrEmpty(item, ['kind']),
-      name: getStringOrEmpty(item, ['name']),
-      namespace: getStringOrEmpty(kustomization, metadataNamespacePath),
-    }
-    return { ...name, isOptional: isTracedTrue(item, ['optional']), holder: store.find(name, kustomization) }
-  })
+/** The `encryptedText` of a placeholder for a text that the repository does not have. */
+const absentEncryptedText = ''
 
 /**
- * Returns the variables of a Kustomization. Returns null if it has none, because Flux then leaves the text as
- * it is.
+ * Returns the variables of a Kustomization, and reports the sources that we cannot read. Returns null if it
+ * has no variables, because Flux then leaves the text as it is.
  */
 export function collectFluxVariables(
   kustomization: TracedMap,
   store: ObjectStore,
-  { reportGap }: Repository,
+  repository: Repository,
 ): FluxVariables | null {
-  const postBuild = getTracedMap(kustomization, ['spec', 'postBuild']) ?? undefined
   const sources = listVariableSources(kustomization, store)
-  // The content of an ExternalSecret is not in the repository, so it counts as missing.
-  const missingSources = sources.filter(({ holder, isOptional }) =>
-    holder ? isExternalSecret(holder) : !isOptional,
-  )
-  for (const { kind, name } of missingSources)
-    reportGap({
-      ...kustomization.location,
-      reason: t`${formatObjectTitle(kustomization)} takes variables from ${kind} ${name}, which is not in this folder.`,
-      isOurLimitation: true,
-    })
-  const sourceObjects = sources.flatMap(({ holder }) => holder ?? []).toReversed()
-  const inlineVariables = getTracedMap(postBuild, ['substitute'])?.entries
-  const alwaysSubstitutes = getTracedString(postBuild, ['substituteStrategy'])?.value === 'Always'
-  const [firstMissingSource] = missingSources
-  const mayHaveVariables =
-    Boolean(inlineVariables?.size) || sourceObjects.some(hasDataKeys) || firstMissingSource !== undefined
+  const missingSources = sources.filter(isContentMissing)
+  for (const source of missingSources) reportMissingSource(source, kustomization, repository)
+
+  const sourceObjects = sources
+    .map(({ sourceObject }) => sourceObject)
+    .filter((object) => object !== undefined)
+  const inlineVariables = getTracedMap(kustomization, ['spec', 'postBuild', 'substitute'])
+  const hasInlineVariables = inlineVariables !== null && inlineVariables.entries.size > 0
+  const mayHaveVariables = hasInlineVariables || sourceObjects.some(hasDataKeys) || missingSources.length > 0
+  const alwaysSubstitutes =
+    getStringOrEmpty(kustomization, ['spec', 'postBuild', 'substituteStrategy']) === 'Always'
   if (!mayHaveVariables && !alwaysSubstitutes) return null
-  // Inline variables override the sources, and later sources override earlier ones.
-  const findVariable = (name: string): FluxVariable | undefined => {
-    const inlineValue = inlineVariables?.get(name)
-    const variable =
-      inlineValue?.kind === 'scalar'
-        ? inlineValue
-        : sourceObjects.map((object) => readTracedDataKey(object, name)).find((content) => content !== null)
-    return variable && { ...variable, value: String(variable.value ?? '').replaceAll('\n', '') }
-  }
+
+  const [firstMissingSource] = missingSources
   return {
-    get: findVariable,
-    // A variable that we cannot find may be in a missing source, so it becomes a placeholder, without an
-    // encrypted text.
-    unknown:
-      firstMissingSource &&
-      ((name) =>
-        createEncryptedPlaceholder(formatKeyReference(firstMissingSource, name), '', kustomization.location)),
+    get: (name) => findVariable(name, inlineVariables, sourceObjects),
+    unknown: firstMissingSource
+      ? (name) => createMissingVariable(name, firstMissingSource, kustomization)
+      : undefined,
   }
+}
+
+/** Lists the ConfigMaps and Secrets in `substituteFrom`. */
+export function listVariableSources(kustomization: TracedMap, store: ObjectStore): readonly VariableSource[] {
+  return getTracedItems(kustomization, ['spec', 'postBuild', 'substituteFrom']).map((entry) => {
+    const reference = {
+      kind: getStringOrEmpty(entry, ['kind']),
+      name: getStringOrEmpty(entry, ['name']),
+      namespace: getStringOrEmpty(kustomization, metadataNamespacePath),
+    }
+    const sourceObject = store.findReferencedObject(reference, { referrer: kustomization })
+    return { ...reference, isOptional: isTracedTrue(entry, ['optional']), sourceObject }
+  })
+}
+
+function isContentMissing({ sourceObject, isOptional }: VariableSource): boolean {
+  if (!sourceObject) return !isOptional
+  // The content of an ExternalSecret is never in the repository.
+  return isExternalSecret(sourceObject)
+}
+
+function reportMissingSource(
+  { kind, name }: VariableSource,
+  kustomization: TracedMap,
+  repository: Repository,
+): void {
+  repository.reportGap({
+    ...kustomization.location,
+    reason: t`${formatObjectTitle(kustomization)} takes variables from ${kind} ${name}, which is not in this folder.`,
+    isOurLimitation: true,
+  })
+}
+
+/** Inline variables override the sources, and later sources override earlier ones. */
+function findVariable(
+  name: string,
+  inlineVariables: TracedMap | null,
+  sourceObjects: readonly TracedMap[],
+): FluxVariable | undefined {
+  const inlineValue = inlineVariables?.entries.get(name)
+  if (inlineValue?.kind === 'scalar') return toVariable(inlineValue)
+  for (const sourceObject of sourceObjects.toReversed()) {
+    const content = readTracedDataKey(sourceObject, name)
+    if (content) return toVariable(content)
+  }
+  return undefined
+}
+
+/** Flux removes all line breaks from the value of a variable. */
+function toVariable(scalar: TracedScalar): FluxVariable {
+  return { ...scalar, value: String(scalar.value ?? '').replaceAll('\n', '') }
+}
+
+/**
+ * A variable that we cannot find may be in a missing source, so its value becomes a placeholder such as
+ * `${Secret db, key password}`.
+ */
+function createMissingVariable(name: string, source: VariableSource, kustomization: TracedMap): FluxVariable {
+  return createEncryptedPlaceholder(
+    formatKeyReference(source, name),
+    absentEncryptedText,
+    kustomization.location,
+  )
 }

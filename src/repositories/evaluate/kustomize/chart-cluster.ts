@@ -4,6 +4,7 @@ import { isChartFolder } from '../argo/repository-chart.ts'
 import {
   type TracedCluster,
   type InstalledContent,
+  type UnreadableValuesSource,
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
@@ -15,48 +16,63 @@ import {
   getTracedMap,
   getTracedString,
   type TracedMap,
+  type TracedString,
   createTracedMap,
 } from '../traced.ts'
 import { helmChartPlaceholderKind } from './resource.ts'
 
-// Evaluates an entry of `helmCharts` in a kustomization.yaml. `helm-charts.ts` represents each entry as an
-// object of the made-up kind `RenderedHelmChart`.
+// Works out what an entry of `helmCharts` in a kustomization.yaml installs. During the build,
+// `helm-charts.ts` represents each entry as a placeholder object, which has the entry in `spec` and its
+// merged values in `values`.
 
 export const isRenderedChart = (object: TracedMap): boolean =>
   getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind
 
 /**
- * Returns what such a chart installs: a virtual cluster, or the content of a chart that is stored in the
- * repository.
- * @throws NotEvaluated
+ * Returns what the chart behind a placeholder installs: a virtual cluster, or the content of a chart that is
+ * stored in the repository. The folder of such a chart is added to `installedPaths`.
+ * @throws NotEvaluatedError if Helm rejects a chart of the repository
  */
 export function installRenderedChart(
-  object: TracedMap,
+  placeholder: TracedMap,
   { repository, installedPaths }: EvaluationContext,
 ): InstalledContent {
-  const [chart, name] = [getTracedString(object, ['spec', 'name']), getTracedString(object, metadataNamePath)]
-  if (!chart || !name) return nothingInstalled
-  const release: TracedCluster = {
+  const chartName = getTracedString(placeholder, ['spec', 'name'])
+  const releaseName = getTracedString(placeholder, metadataNamePath)
+  if (!chartName || !releaseName) return nothingInstalled
+  const cluster = createCluster(placeholder, releaseName)
+  const chartFolder = getTracedString(placeholder, ['folder'])?.value
+  const isLocalChart = chartFolder !== undefined && isChartFolder(repository, chartFolder)
+  if (isLocalChart) {
+    installedPaths.add(chartFolder)
+    return installRepositoryChart(repository, chartFolder, cluster)
+  }
+  if (isVclusterChart(chartName.value)) return { clusters: [cluster], objects: [] }
+  reportOtherChart(repository, chartName, cluster.values)
+  return nothingInstalled
+}
+
+function createCluster(placeholder: TracedMap, releaseName: TracedString): TracedCluster {
+  const valuesFilePaths = getStringList(placeholder, ['files'])
+  return {
     tool: 'helm',
     installerObject: { isRendered: true },
-    name,
-    namespace: getTracedString(object, metadataNamespacePath),
-    ...toVersionOrRangeFields(getTracedString(object, ['spec', 'version'])),
-    values: getTracedMap(object, ['values']) ?? createTracedMap(object.location),
-    // `missing` has a placeholder for each unreadable values file. Its `sealed` is the encrypted text, or
-    // empty if the file is absent.
-    unreadableValues: getTracedItems(object, ['missing']).flatMap((item) =>
-      item.kind === 'scalar' ? [{ name: String(item.value), encryptedText: item.encryptedText || null }] : [],
-    ),
-    gitOpsValuesFiles: getStringList(object, ['files']),
-    file: object.location.file,
+    name: releaseName,
+    namespace: getTracedString(placeholder, metadataNamespacePath),
+    ...toVersionOrRangeFields(getTracedString(placeholder, ['spec', 'version'])),
+    values: getTracedMap(placeholder, ['values']) ?? createTracedMap(placeholder.location),
+    unreadableValues: listUnreadableValuesFiles(placeholder),
+    gitOpsValuesFiles: valuesFilePaths,
+    file: placeholder.location.file,
   }
-  const folder = getTracedString(object, ['folder'])?.value
-  if (folder !== undefined && isChartFolder(repository, folder)) {
-    installedPaths.add(folder)
-    return installRepositoryChart(repository, folder, release)
-  }
-  if (isVclusterChart(chart.value)) return { clusters: [release], objects: [] }
-  reportOtherChart(repository, chart, release.values)
-  return nothingInstalled
+}
+
+/**
+ * The field `missing` lists the values files that are encrypted or absent. An absent one has an empty
+ * `encryptedText`.
+ */
+function listUnreadableValuesFiles(placeholder: TracedMap): readonly UnreadableValuesSource[] {
+  return getTracedItems(placeholder, ['missing'])
+    .filter((item) => item.kind === 'scalar')
+    .map(({ value, encryptedText }) => ({ name: String(value), encryptedText: encryptedText || null }))
 }

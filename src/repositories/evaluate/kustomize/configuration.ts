@@ -6,6 +6,7 @@ import {
   getStringOrEmpty,
   getTracedString,
   type TracedValue,
+  type TracedList,
   type TracedScalar,
 } from '../traced.ts'
 
@@ -38,79 +39,95 @@ export interface Configuration {
 
 export const noConfiguration: Configuration = { references: [], prefixes: [], suffixes: [], namespaces: [] }
 
-export function mergeConfigurations(a: Configuration, b: Configuration): Configuration {
-  if (a === noConfiguration || a === b) return b
-  if (b === noConfiguration) return a
+const serializeOnce = memoizePerObject((item: object) => JSON.stringify(item))
+
+/** Reads one of the files under `configurations`. */
+export function readConfiguration(document: TracedValue): Configuration {
   return {
-    references: concatUnique(a.references, b.references),
-    prefixes: concatUnique(a.prefixes, b.prefixes),
-    suffixes: concatUnique(a.suffixes, b.suffixes),
-    namespaces: concatUnique(a.namespaces, b.namespaces),
+    references: getTracedItems(document, ['nameReference']).map(readNameReference),
+    prefixes: getTracedItems(document, ['namePrefix']).map(readFieldSpec),
+    suffixes: getTracedItems(document, ['nameSuffix']).map(readFieldSpec),
+    namespaces: getTracedItems(document, ['namespace']).map(readFieldSpec),
   }
 }
 
-const serialize = memoizePerObject((item: object) => JSON.stringify(item))
+function readNameReference(item: TracedValue): NameReference {
+  return { ...readTypePattern(item), fields: getTracedItems(item, ['fieldSpecs']).map(readFieldSpec) }
+}
+
+/** Reads an item such as `{ kind: HelmRelease, path: spec/valuesFrom/name }`. */
+function readFieldSpec(item: TracedValue): FieldSpec {
+  const keys = getStringOrEmpty(item, ['path']).split('/')
+  return {
+    ...readTypePattern(item),
+    path: keys.filter((key) => key !== ''),
+    createsIfMissing: isTracedTrue(item, ['create']),
+  }
+}
+
+function readTypePattern(item: TracedValue): TypePattern {
+  return {
+    group: getTracedString(item, ['group'])?.value ?? null,
+    version: getTracedString(item, ['version'])?.value ?? null,
+    kind: getTracedString(item, ['kind'])?.value ?? null,
+  }
+}
+
+export function mergeConfigurations(first: Configuration, second: Configuration): Configuration {
+  // Most folders have no configuration, or share that of their base, so there is nothing to copy.
+  if (first === noConfiguration || first === second) return second
+  if (second === noConfiguration) return first
+  return {
+    references: concatUnique(first.references, second.references),
+    prefixes: concatUnique(first.prefixes, second.prefixes),
+    suffixes: concatUnique(first.suffixes, second.suffixes),
+    namespaces: concatUnique(first.namespaces, second.namespaces),
+  }
+}
 
 /**
  * Joins two lists without duplicates, because each tenant may bring its own copy of the same configuration.
  */
-const concatUnique = <T extends object>(firstList: readonly T[], secondList: readonly T[]): readonly T[] => [
-  ...new Map([...firstList, ...secondList].map((item) => [serialize(item), item])).values(),
-]
+function concatUnique<T extends object>(firstList: readonly T[], secondList: readonly T[]): readonly T[] {
+  const itemsByJson = new Map<string, T>()
+  for (const item of [...firstList, ...secondList]) itemsByJson.set(serializeOnce(item), item)
+  return [...itemsByJson.values()]
+}
 
-/** Reads a file of `configurations`. */
-export const readConfiguration = (file: TracedValue): Configuration => ({
-  references: getTracedItems(file, ['nameReference']).map((item) => ({
-    ...readTypePattern(item),
-    fields: getTracedItems(item, ['fieldSpecs']).map(readFieldSpec),
-  })),
-  prefixes: getTracedItems(file, ['namePrefix']).map(readFieldSpec),
-  suffixes: getTracedItems(file, ['nameSuffix']).map(readFieldSpec),
-  namespaces: getTracedItems(file, ['namespace']).map(readFieldSpec),
-})
+export function fitsType(pattern: TypePattern, objectType: GroupVersionKind): boolean {
+  const matchesPart = (part: keyof GroupVersionKind): boolean =>
+    pattern[part] === null || pattern[part] === objectType[part]
+  return matchesPart('group') && matchesPart('version') && matchesPart('kind')
+}
 
-const readTypePattern = (item: TracedValue): TypePattern => ({
-  group: getTracedString(item, ['group'])?.value ?? null,
-  version: getTracedString(item, ['version'])?.value ?? null,
-  kind: getTracedString(item, ['kind'])?.value ?? null,
-})
-
-const readFieldSpec = (item: TracedValue): FieldSpec => ({
-  ...readTypePattern(item),
-  path: getStringOrEmpty(item, ['path'])
-    .split('/')
-    .filter((key) => key !== ''),
-  createsIfMissing: isTracedTrue(item, ['create']),
-})
-
-/** Checks whether an object has the type of a field or reference. */
-export const fitsType = ({ group, version, kind }: TypePattern, type: GroupVersionKind): boolean =>
-  (group ?? type.group) === type.group &&
-  (version ?? type.version) === type.version &&
-  (kind ?? type.kind) === type.kind
+type ScalarUpdate = (scalar: TracedScalar) => TracedScalar
 
 /**
- * Returns the tree with each scalar at a path changed. A path leads through all items of a list. `[]` at the
- * end of a key marks a list.
+ * Returns the tree with each scalar at a path updated. A path leads through all items of a list, whether or
+ * not its key is marked as one, as in `volumes[]`. If nothing changes, the result is the same object.
  */
-export function mapField(
-  node: TracedValue,
-  [key, ...rest]: Path,
-  change: (scalar: TracedScalar) => TracedScalar,
-): TracedValue {
-  if (node.kind === 'list') {
-    const items = node.items.map((item) => {
-      if (key !== undefined) return mapField(item, [key, ...rest], change)
-      return item.kind === 'scalar' ? change(item) : item
-    })
-    return items.every((item, index) => item === node.items[index]) ? node : { ...node, items }
-  }
-  if (key === undefined) return node.kind === 'scalar' ? change(node) : node
+export function mapField(node: TracedValue, path: Path, update: ScalarUpdate): TracedValue {
+  if (node.kind === 'list') return updateListItems(node, path, update)
+  const [firstSegment, ...remainingPath] = path
+  if (firstSegment === undefined) return updateIfScalar(node, update)
   if (node.kind !== 'map') return node
-  const name = key.replace(/\[\]$/, '')
-  const before = node.entries.get(name)
-  const after = before && mapField(before, rest, change)
-  return after === undefined || after === before
-    ? node
-    : { ...node, entries: new Map(node.entries).set(name, after) }
+
+  const key = firstSegment.replace(/\[\]$/, '')
+  const oldChild = node.entries.get(key)
+  if (!oldChild) return node
+  const newChild = mapField(oldChild, remainingPath, update)
+  return newChild === oldChild ? node : { ...node, entries: new Map(node.entries).set(key, newChild) }
+}
+
+function updateListItems(list: TracedList, path: Path, update: ScalarUpdate): TracedList {
+  const isEndOfPath = path.length === 0
+  const items = list.items.map((item) =>
+    isEndOfPath ? updateIfScalar(item, update) : mapField(item, path, update),
+  )
+  const isUnchanged = items.every((item, index) => item === list.items[index])
+  return isUnchanged ? list : { ...list, items }
+}
+
+function updateIfScalar(node: TracedValue, update: ScalarUpdate): TracedValue {
+  return node.kind === 'scalar' ? update(node) : node
 }

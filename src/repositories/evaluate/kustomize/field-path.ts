@@ -4,7 +4,6 @@ import { parseEmbeddedYaml, parseTracedYaml } from '../read-traced.ts'
 import {
   type FileLine,
   getTracedValue,
-  getTracedItems,
   type PathWithIndexes,
   toPlainJson,
   setTraced,
@@ -16,118 +15,226 @@ import {
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
-// Reads and writes the field paths of Kustomize's `replacements`. Values are "traced": the `at` of each is
-// its file and line.
+// Reads and writes the fields that Kustomize's `replacements` name with a path such as
+// `spec.containers.[name=app].image`. Each segment of such a path is a key, an index, `*`, or a filter for
+// the items of a list.
 
-/** Splits a field path such as `spec.list.[name=x].value` or `data.[a.b]` into its keys. */
-export function splitFieldPath(path: string): readonly string[] {
-  // A key is a text in brackets, or runs up to the next dot that no backslash escapes.
-  const keys = path.match(/\[[^\]]*\]|(?:\\.|[^.[\\])+/g) ?? []
-  return keys.map((key) => {
-    const isBracketedName = /^\[[^=]*\]$/.test(key)
-    return isBracketedName ? key.slice(1, -1) : key.replaceAll(/\\(.)/g, '$1')
-  })
+/** A segment such as `[name=app]`. */
+interface ItemFilter {
+  /**
+   * The path from an item to the value to compare. It is empty for `[=app]`, which compares the item itself.
+   */
+  readonly pathInItem: readonly string[]
+  readonly expectedValue: string
 }
-
-/**
- * Parses a key such as `[name=x]`, which selects items of a list. Without a field, the item itself is
- * compared.
- */
-function parseFilter(key: string): { readonly field: readonly string[]; readonly value: string } | null {
-  const [, field, value = ''] = /^\[([^=]*)=(.*)\]$/.exec(key) ?? []
-  if (field === undefined) return null
-  return { field: field === '' ? [] : [field], value }
-}
-
-export const getField = (root: TracedValue, path: readonly string[]): TracedValue | undefined =>
-  path.reduce<TracedValue | undefined>((node, key) => {
-    const filter = parseFilter(key)
-    return filter
-      ? getTracedItems(node, []).find((item) => getTracedString(item, filter.field)?.value === filter.value)
-      : getTracedValue(node, [key])
-  }, root)
 
 interface FieldChange {
-  readonly change: (current: TracedValue | undefined) => TracedValue
-  /** The line to give to missing fields that are created on the way. Null if all fields must exist. */
-  readonly created: FileLine | null
+  readonly change: (oldValue: TracedValue | undefined) => TracedValue
+  /**
+   * If this is set, missing fields are created, and get this location. If it is null, all fields must exist.
+   */
+  readonly newFieldLocation: FileLine | null
 }
 
-/** Returns the tree with a change applied to every field that a path leads to. */
-export function changeField(
-  root: TracedValue,
-  path: readonly string[],
-  { change, created }: FieldChange,
-): TracedValue {
-  const write = (node: TracedValue | undefined, keys: readonly string[]): TracedValue => {
-    const [key, ...rest] = keys
-    if (key === undefined) return change(node)
-    const embeddedDocument = node?.kind === 'scalar' ? parseEmbeddedDocument(node) : null
-    if (embeddedDocument) return serializeDocument(write(embeddedDocument, keys))
-    const steps = listMatchingSteps(node, key)
-    const filter = parseFilter(key)
-    if (node && key === '*' && steps.length === 0) return node
-    if (steps.length === 0 && filter && created) {
-      // No item matches the filter, so a matching one is appended.
-      const item = setTraced(undefined, filter.field, traceJson(filter.value, created))
-      return setTraced(node, [getTracedItems(node, []).length], write(item, rest))
-    }
-    const isOutOfRange = steps.some(
-      (step) => typeof step === 'number' && step > getTracedItems(node, []).length,
-    )
-    const isAbsent = steps.some((step) => !getTracedValue(node, [String(step)]))
-    if (steps.length === 0 || isOutOfRange || (isAbsent && !created))
-      throw new BuildError(`a replacement finds no field ${path.join('.')}`)
-    return steps.reduce<TracedValue>(
-      (result, step) => setTraced(result, [step], write(getTracedValue(node, [String(step)]), rest)),
-      node ?? traceJson(null, created ?? root.location),
-    )
-  }
-  return write(root, path)
+interface WriteRequest extends FieldChange {
+  /** All segments of the path, for the error message. */
+  readonly fullPath: readonly string[]
 }
 
 /**
- * Lists the children that one key of a path selects. It can be a map key, an index, `*`, or a filter whose
- * value is a regular expression.
+ * Matches each segment of a path: a text in brackets, or a text up to the next dot that no backslash escapes.
  */
-function listMatchingSteps(node: TracedValue | undefined, key: string): PathWithIndexes {
-  if (node?.kind === 'map') return key === '*' ? [...node.entries.keys()] : [key]
-  const items = getTracedItems(node, [])
-  if (key === '*') return [...items.keys()]
-  const filter = parseFilter(key)
-  if (!filter) {
-    if (/^\d+$/.test(key)) return [Number(key)]
-    return node?.kind === 'list' ? [] : [key]
+const segmentPattern = /\[[^\]]*\]|(?:\\.|[^.[\\])+/g
+/** Matches a key in brackets, such as `[values.yaml]`. */
+const bracketedKeyPattern = /^\[[^=]*\]$/
+const escapedCharacterPattern = /\\(.)/g
+/** Matches `[name=app]` and `[=app]`. */
+const filterPattern = /^\[(?<fieldName>[^=]*)=(?<expectedValue>.*)\]$/
+const listIndexPattern = /^\d+$/
+
+/**
+ * Splits a path into its segments. For example, `data.[values.yaml].list.[name=x]` gives `data`,
+ * `values.yaml`, `list` and `[name=x]`.
+ */
+export function splitFieldPath(fieldPath: string): readonly string[] {
+  const segments = fieldPath.match(segmentPattern) ?? []
+  return segments.map((segment) =>
+    bracketedKeyPattern.test(segment)
+      ? segment.slice(1, -1)
+      : segment.replaceAll(escapedCharacterPattern, '$1'),
+  )
+}
+
+/**
+ * Returns the one value that the source of a replacement names. A filter selects the first item with exactly
+ * its value.
+ */
+export function getField(root: TracedValue, segments: readonly string[]): TracedValue | undefined {
+  let node: TracedValue | undefined = root
+  for (const segment of segments) {
+    const filter = parseFilter(segment)
+    node = filter ? findItemWithValue(node, filter) : getTracedValue(node, [segment])
   }
-  const pattern = new Regex(filter.value)
-  return items.flatMap((item, index) => {
-    const text = getTracedString(item, filter.field)
-    return text && pattern.matches(text.value) ? [index] : []
+  return node
+}
+
+function findItemWithValue(
+  list: TracedValue | undefined,
+  { pathInItem, expectedValue }: ItemFilter,
+): TracedValue | undefined {
+  return getListItems(list).find((item) => getTracedString(item, pathInItem)?.value === expectedValue)
+}
+
+/**
+ * Returns the tree with a change applied to every field that the target of a replacement names. Unlike in a
+ * source, the value of a filter is a regular expression, and may select several items.
+ * @throws BuildError if a field is missing and cannot be created
+ */
+export function changeField(
+  root: TracedValue,
+  segments: readonly string[],
+  fieldChange: FieldChange,
+): TracedValue {
+  return writeAtPath(root, segments, { ...fieldChange, fullPath: segments })
+}
+
+function writeAtPath(
+  node: TracedValue | undefined,
+  segments: readonly string[],
+  request: WriteRequest,
+): TracedValue {
+  const [segment, ...remainingSegments] = segments
+  if (segment === undefined) return request.change(node)
+  const embeddedDocument = parseEmbeddedDocument(node)
+  if (embeddedDocument) return serializeDocument(writeAtPath(embeddedDocument, segments, request))
+
+  const childKeys = listSelectedChildKeys(node, segment)
+  if (childKeys.length === 0) {
+    if (node && segment === '*') return node
+    return appendMatchingItem(node, segment, remainingSegments, request)
+  }
+  if (!childKeys.every((childKey) => canWriteChild(node, childKey, request)))
+    throw createMissingFieldError(request)
+  let updatedNode = node ?? createEmptyParent(request)
+  for (const childKey of childKeys) {
+    const oldChild = getTracedValue(node, [String(childKey)])
+    updatedNode = setTraced(updatedNode, [childKey], writeAtPath(oldChild, remainingSegments, request))
+  }
+  return updatedNode
+}
+
+/** Lists the keys or indexes that one segment selects. They need not exist yet. */
+function listSelectedChildKeys(node: TracedValue | undefined, segment: string): PathWithIndexes {
+  if (node?.kind === 'map') return segment === '*' ? [...node.entries.keys()] : [segment]
+  const items = getListItems(node)
+  if (segment === '*') return [...items.keys()]
+  const filter = parseFilter(segment)
+  if (filter) return listMatchingIndexes(items, filter)
+  if (listIndexPattern.test(segment)) return [Number(segment)]
+  return node?.kind === 'list' ? [] : [segment]
+}
+
+function listMatchingIndexes(
+  items: readonly TracedValue[],
+  { pathInItem, expectedValue }: ItemFilter,
+): readonly number[] {
+  const valuePattern = new Regex(expectedValue)
+  return [...items.keys()].filter((index) => {
+    const actualValue = getTracedString(items[index], pathInItem)
+    return actualValue !== null && valuePattern.matches(actualValue.value)
   })
 }
 
-/** Since Kustomize 5.8, a path continues in a string with YAML, such as the values in a ConfigMap. */
-function parseEmbeddedDocument(scalar: TracedScalar): TracedValue | null {
-  const result = parseEmbeddedYaml(scalar)
-  const [document] = result.ok ? result.documents : []
+/**
+ * Handles a segment that selects nothing. If it is a filter and fields may be created, the list gets a new
+ * item that matches it.
+ */
+function appendMatchingItem(
+  list: TracedValue | undefined,
+  segment: string,
+  remainingSegments: readonly string[],
+  request: WriteRequest,
+): TracedValue {
+  const filter = parseFilter(segment)
+  if (!filter || !request.newFieldLocation) throw createMissingFieldError(request)
+  const newItem = setTraced(
+    undefined,
+    filter.pathInItem,
+    traceJson(filter.expectedValue, request.newFieldLocation),
+  )
+  const nextIndex = getListItems(list).length
+  return setTraced(list, [nextIndex], writeAtPath(newItem, remainingSegments, request))
+}
+
+function canWriteChild(
+  node: TracedValue | undefined,
+  childKey: string | number,
+  { newFieldLocation }: WriteRequest,
+): boolean {
+  if (getTracedValue(node, [String(childKey)])) return true
+  if (!newFieldLocation) return false
+  // A new item can be appended to a list, but must not leave a hole.
+  return typeof childKey === 'string' || childKey <= getListItems(node).length
+}
+
+/** Creates a null that becomes a map or list once its first child is set. */
+function createEmptyParent(request: WriteRequest): TracedValue {
+  if (!request.newFieldLocation) throw createMissingFieldError(request)
+  return traceJson(null, request.newFieldLocation)
+}
+
+function createMissingFieldError({ fullPath }: WriteRequest): BuildError {
+  return new BuildError(`a replacement finds no field ${fullPath.join('.')}`)
+}
+
+function parseFilter(segment: string): ItemFilter | null {
+  const { fieldName, expectedValue = '' } = filterPattern.exec(segment)?.groups ?? {}
+  if (fieldName === undefined) return null
+  return { pathInItem: fieldName === '' ? [] : [fieldName], expectedValue }
+}
+
+function getListItems(node: TracedValue | undefined): readonly TracedValue[] {
+  return node?.kind === 'list' ? node.items : []
+}
+
+/**
+ * Returns the map or list in a string with YAML, such as the values in a ConfigMap. Since Kustomize 5.8, a
+ * path continues in there.
+ */
+function parseEmbeddedDocument(node: TracedValue | undefined): TracedValue | null {
+  if (node?.kind !== 'scalar') return null
+  const result = parseEmbeddedYaml(node)
+  if (!result.ok) return null
+  const [document] = result.documents
   return document && document.kind !== 'scalar' ? document : null
 }
 
 /** Converts a document back to a YAML string whose lines still point to the user's files. */
 function serializeDocument(document: TracedValue): TracedScalar {
-  const value = toYaml(toPlainJson(document))
-  const sourceByLine = new Map<number, FileLine>()
-  const visit = (printedNode: TracedValue, originalNode: TracedValue | undefined): void => {
-    if (originalNode) sourceByLine.set(printedNode.location.line, originalNode.location)
-    for (const [key, child] of listTracedChildren(printedNode))
-      visit(child, getTracedValue(originalNode, [key]))
-  }
-  const result = parseTracedYaml(value, (line) => ({ file: '', line }))
-  for (const printedNode of result.ok ? result.documents : []) visit(printedNode, document)
+  const yamlText = toYaml(toPlainJson(document))
+  const locationsByLine = mapLinesToOriginalLocations(yamlText, document)
   return {
     kind: 'scalar',
-    value,
+    value: yamlText,
     location: document.location,
-    locateLine: (line) => sourceByLine.get(line) ?? document.location,
+    locateLine: (line) => locationsByLine.get(line) ?? document.location,
   }
+}
+
+/**
+ * Parses the printed text again to learn on which line each value has ended up, and pairs that line with the
+ * value's location in the original document.
+ */
+function mapLinesToOriginalLocations(yamlText: string, document: TracedValue): ReadonlyMap<number, FileLine> {
+  const locationsByLine = new Map<number, FileLine>()
+  const recordLocations = (printedNode: TracedValue, originalNode: TracedValue | undefined): void => {
+    if (originalNode) locationsByLine.set(printedNode.location.line, originalNode.location)
+    for (const [key, printedChild] of listTracedChildren(printedNode)) {
+      recordLocations(printedChild, getTracedValue(originalNode, [key]))
+    }
+  }
+  const result = parseTracedYaml(yamlText, (line) => ({ file: '', line }))
+  if (!result.ok) return locationsByLine
+  for (const printedDocument of result.documents) recordLocations(printedDocument, document)
+  return locationsByLine
 }

@@ -28,154 +28,204 @@ import {
 } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 
-// Evaluates the `configMapGenerator` and `secretGenerator` of a kustomization. Values are "traced": the `at`
-// of each is its file and line. A `Build` holds the objects so far, and `isPartial` if some are unknown.
+// Evaluates the `configMapGenerator` and `secretGenerator` of a kustomization.yaml. It also has the function
+// with which they, and other fields, read the files that they name.
 
-/** The location of a kustomization: its folder, and the file for messages. */
+/** The kustomization that is being built. */
 export interface KustomizationPlace {
   readonly repository: Repository
   readonly folder: string
+  /** The path of its kustomization.yaml, for messages. */
   readonly file: string
 }
 
-/**
- * Reads a file that a kustomization names. If the repository does not have it, reports that and returns null.
- */
-export function readKustomizationFile(
-  site: KustomizationPlace,
-  { value: name, location }: TracedString,
-): TracedString | null {
-  const path = toNormalizedPath(site.folder, name)
-  const text = site.repository.files.get(path)
-  const place = { file: path, line: 1 }
-  if (text !== undefined)
-    return { kind: 'scalar', value: text, location: place, locateLine: (line) => ({ file: path, line }) }
-  site.repository.reportGap({
-    file: location.file,
-    reason: site.repository.explainSkippedFile(path) ?? t`${name} is not in this repository.`,
-    line: location.line,
-    isOurLimitation: site.repository.isOutsideOrTooLarge(path),
-  })
-  return null
+/** An item of `configMapGenerator` or `secretGenerator`. */
+interface ObjectGenerator {
+  readonly settings: TracedValue
+  readonly kind: string
 }
 
-/** Adds the ConfigMaps and Secrets that a kustomization generates. */
-export function generateObjects(site: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
-  const commonOptions = getTracedMap(kustomization, ['generatorOptions'])
-  const generators = Object.entries({ configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }).flatMap(
-    ([field, kind]) => getTracedItems(kustomization, [field]).map((generator) => ({ generator, kind })),
-  )
+const kindByGeneratorField = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
+
+/** Matches an item of `files`: `KEY=PATH`, or only a path. */
+const fileEntryPattern = /^(?:(?<key>[^=]*)=)?(?<filePath>.*)$/s
+/** Matches an item of `literals`: `KEY=VALUE`. */
+const literalPattern = /^(?<key>[^=]*)=(?<text>.*)$/s
+const quotedTextPattern = /^(?<quote>["'])(?<textInQuotes>.*)\k<quote>$/s
+/** Matches `KEY=value` or only `KEY` in an env file, but no comment. */
+const envLinePattern = /^\s*(?<key>[^=#\s][^=]*)(?:=(?<text>.*))?$/
+/** Matches the `config/` in `config/values.yaml`. */
+const folderPrefixPattern = /^.*\//
+
+/**
+ * Adds the ConfigMaps and Secrets that a kustomization generates to the objects that have been built so far.
+ */
+export function generateObjects(context: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
+  const generators = listGenerators(kustomization)
   if (generators.length === 0) return build
-  const list = new ResourceList(site.repository, build.resources)
-  for (const { generator, kind } of generators) {
-    const generatorOptions = getTracedMap(generator, ['options'])
-    const options =
-      commonOptions && generatorOptions
-        ? mergeTraced(commonOptions, generatorOptions)
-        : (generatorOptions ?? commonOptions ?? createTracedMap(generator.location))
-    // Once the hash suffix is disabled for all, a generator cannot turn it on again.
-    const isHashed = ![commonOptions, generatorOptions].some(
-      (optionMap) => optionMap && isTracedTrue(optionMap, ['disableNameSuffixHash']),
-    )
-    const newResource = createResource(generateObject(site, generator, { kind, options }), isHashed)
-    const [match] = list.select(createIdentitySelector(newResource.object))
-    if (match) {
-      const [slot, existingResource] = match
-      list.set(slot, applyBehavior(existingResource, newResource, generator, build))
+  const commonOptions = getTracedMap(kustomization, ['generatorOptions'])
+  const resourceList = new ResourceList(context.repository, build.resources)
+  for (const generator of generators) {
+    const newResource = runGenerator(context, generator, commonOptions)
+    const [sameObjectMatch] = resourceList.select(createIdentitySelector(newResource.object))
+    if (sameObjectMatch) {
+      const [position, existingResource] = sameObjectMatch
+      resourceList.set(position, combineWithExisting(existingResource, newResource, generator))
     } else {
-      list.add(applyBehavior(undefined, newResource, generator, build))
+      // The object to merge or replace may be one that we could not evaluate.
+      if (!build.hasUnknownObjects) requireCreateBehavior(generator)
+      resourceList.add(newResource)
     }
   }
-  return { ...build, resources: list.resources }
+  return { ...build, resources: resourceList.resources }
 }
 
-function generateObject(
-  site: KustomizationPlace,
-  generator: TracedValue,
-  { kind, options }: { readonly kind: string; readonly options: TracedMap },
+function listGenerators(kustomization: TracedMap): readonly ObjectGenerator[] {
+  return Object.entries(kindByGeneratorField).flatMap(([field, kind]) =>
+    getTracedItems(kustomization, [field]).map((settings) => ({ settings, kind })),
+  )
+}
+
+function runGenerator(
+  context: KustomizationPlace,
+  generator: ObjectGenerator,
+  commonOptions: TracedMap | null,
+): Resource {
+  const generatorOptions = getTracedMap(generator.settings, ['options'])
+  const optionMaps = [commonOptions, generatorOptions].filter((options) => options !== null)
+  const mergedOptions =
+    optionMaps.length > 0 ? optionMaps.reduce(mergeTraced) : createTracedMap(generator.settings.location)
+  // Once the hash suffix is disabled for all, a generator cannot turn it on again.
+  const needsHashSuffix = !optionMaps.some((options) => isTracedTrue(options, ['disableNameSuffixHash']))
+  const object = addLabelsAndAnnotations(createConfigMapOrSecret(context, generator), mergedOptions)
+  return createResource(object, needsHashSuffix)
+}
+
+function createConfigMapOrSecret(
+  context: KustomizationPlace,
+  { settings, kind }: ObjectGenerator,
 ): TracedMap {
-  const { location } = generator
-  const name = getTracedString(generator, ['name'])
-  const namespace = getTracedString(generator, ['namespace'])
-  const data = createTracedMap(location, collectData(site, generator))
-  const object = createTracedMapFromFields(location, {
+  const { location } = settings
+  const name = getTracedString(settings, ['name'])
+  const namespace = getTracedString(settings, ['namespace'])
+  const data = createTracedMap(location, [
+    ...readEnvFiles(context, settings),
+    ...readDataFiles(context, settings),
+    ...readLiterals(settings),
+  ])
+  return createTracedMapFromFields(location, {
     apiVersion: traceJson('v1', location),
     kind: traceJson(kind, location),
     metadata: createTracedMapFromFields(location, { name, namespace }),
-    data: kind === 'Secret' ? encodeValues(data) : data,
+    data: kind === 'Secret' ? encodeValuesAsBase64(data) : data,
   })
-  return addLabelsAndAnnotations(object, options)
 }
 
 /**
- * Encodes the data of a Secret, in which Flux then does not replace variables. The values keep their lines.
+ * The values keep their locations. The encoding matters later, because it hides `${variables}` from Flux's
+ * substitution.
  */
-const encodeValues = (data: TracedMap): TracedMap =>
-  mapScalarsAndKeys(data, (scalar) => ({ ...scalar, value: encodeBase64(String(scalar.value)) }))
-
-function collectData(
-  site: KustomizationPlace,
-  generator: TracedValue,
-): readonly (readonly [string, TracedValue])[] {
-  const singleEnvFile = getTracedString(generator, ['env'])
-  return [
-    ...[...getTracedStringList(generator, ['envs']), ...(singleEnvFile ? [singleEnvFile] : [])].flatMap(
-      (name) => {
-        const file = readKustomizationFile(site, name)
-        return file ? parseEnvFile(file) : []
-      },
-    ),
-    ...getTracedStringList(generator, ['files']).flatMap((entry) => {
-      // An entry is `KEY=PATH`, or only a path, whose file name is then the key.
-      const [, key, path = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(entry.value) ?? []
-      const file = readKustomizationFile(site, { ...entry, value: path })
-      return file ? [[key ?? path.replace(/^.*\//, ''), file] as const] : []
-    }),
-    ...getTracedStringList(generator, ['literals']).map((literal) => {
-      // A literal is `KEY=VALUE`, and the value may be in quotes.
-      const [, key = '', value = ''] = /^([^=]*)=(.*)$/s.exec(literal.value) ?? []
-      const unquoted = /^(["'])(.*)\1$/s.exec(value)?.[2] ?? value
-      return [key, { ...literal, value: unquoted }] as const
-    }),
-  ]
+function encodeValuesAsBase64(data: TracedMap): TracedMap {
+  return mapScalarsAndKeys(data, (scalar) => ({ ...scalar, value: encodeBase64(String(scalar.value)) }))
 }
 
-/** Parses the `KEY=value` lines of an env file. */
-const parseEnvFile = ({ value, location }: TracedString): readonly (readonly [string, TracedValue])[] =>
-  value.split(/\r?\n/).flatMap((line, index) => {
-    const [, key, text = ''] = /^\s*([^=#\s][^=]*)(?:=(.*))?$/.exec(line) ?? []
-    return key === undefined ? [] : [[key, traceJson(text, { ...location, line: index + 1 })] as const]
-  })
-
-/**
- * Combines a generated object with an existing one of the same name, according to `behavior`: create, merge
- * or replace.
- */
-function applyBehavior(
-  existingResource: Resource | undefined,
-  newResource: Resource,
-  generator: TracedValue,
-  { hasUnknownObjects }: Build,
-): Resource {
-  const behavior = getTracedString(generator, ['behavior'])?.value ?? 'create'
-  const name = getStringOrEmpty(generator, ['name'])
-  if (!existingResource) {
-    if (behavior === 'create' || hasUnknownObjects) return newResource
-    throw new BuildError(`there is no ${name} to ${behavior}`)
+/** Reads the `KEY=value` lines of the files in `envs` and `env`. */
+function readEnvFiles(context: KustomizationPlace, settings: TracedValue): ReadonlyMap<string, TracedValue> {
+  const fileNames = [...getTracedStringList(settings, ['envs']), getTracedString(settings, ['env'])]
+  const valuesByKey = new Map<string, TracedValue>()
+  for (const fileName of fileNames.filter((name) => name !== null)) {
+    const content = readKustomizationFile(context, fileName)
+    if (!content) continue
+    for (const [lineIndex, lineText] of content.value.split(/\r?\n/).entries()) {
+      const { key, text = '' } = envLinePattern.exec(lineText)?.groups ?? {}
+      if (key !== undefined)
+        valuesByKey.set(key, traceJson(text, { ...content.location, line: lineIndex + 1 }))
+    }
   }
+  return valuesByKey
+}
+
+/**
+ * Reads the files in `files`. Each becomes one value, whose key is the file's name unless the item sets
+ * another.
+ */
+function readDataFiles(context: KustomizationPlace, settings: TracedValue): ReadonlyMap<string, TracedValue> {
+  const valuesByKey = new Map<string, TracedValue>()
+  for (const item of getTracedStringList(settings, ['files'])) {
+    const { key, filePath = '' } = fileEntryPattern.exec(item.value)?.groups ?? {}
+    const content = readKustomizationFile(context, { ...item, value: filePath })
+    if (content) valuesByKey.set(key ?? filePath.replace(folderPrefixPattern, ''), content)
+  }
+  return valuesByKey
+}
+
+/** Reads the items of `literals`, and removes the quotes around their values. */
+function readLiterals(settings: TracedValue): ReadonlyMap<string, TracedValue> {
+  const valuesByKey = new Map<string, TracedValue>()
+  for (const literal of getTracedStringList(settings, ['literals'])) {
+    const { key = '', text = '' } = literalPattern.exec(literal.value)?.groups ?? {}
+    const { textInQuotes } = quotedTextPattern.exec(text)?.groups ?? {}
+    valuesByKey.set(key, { ...literal, value: textInQuotes ?? text })
+  }
+  return valuesByKey
+}
+
+/**
+ * Returns `create`, `merge` or `replace`, which says how a generator treats an existing object of the same
+ * name.
+ */
+function readBehavior({ settings }: ObjectGenerator): string {
+  return getTracedString(settings, ['behavior'])?.value ?? 'create'
+}
+
+function requireCreateBehavior(generator: ObjectGenerator): void {
+  const behavior = readBehavior(generator)
+  const name = getStringOrEmpty(generator.settings, ['name'])
+  if (behavior !== 'create') throw new BuildError(`there is no ${name} to ${behavior}`)
+}
+
+/** Merges or replaces the data of an existing object. Labels and annotations are always merged. */
+function combineWithExisting(
+  existingResource: Resource,
+  newResource: Resource,
+  generator: ObjectGenerator,
+): Resource {
+  const behavior = readBehavior(generator)
+  const name = getStringOrEmpty(generator.settings, ['name'])
   if (behavior === 'create') throw new BuildError(`${name} already exists; its generator needs a behavior`)
-  const newMetadata = getTracedMap(newResource.object, ['metadata']) ?? createTracedMap(generator.location)
+  const newMetadata =
+    getTracedMap(newResource.object, ['metadata']) ?? createTracedMap(generator.settings.location)
   let object = addLabelsAndAnnotations(existingResource.object, newMetadata)
   for (const field of ['data', 'stringData', 'binaryData']) {
-    const oldData = getTracedMap(existingResource.object, [field])
+    const dataToKeep = behavior === 'merge' ? getTracedMap(existingResource.object, [field]) : null
     const newData = getTracedMap(newResource.object, [field])
-    const mergedData = oldData && newData ? mergeTraced(oldData, newData) : (newData ?? oldData)
-    const data = behavior === 'merge' ? mergedData : newData
+    const data = dataToKeep && newData ? mergeTraced(dataToKeep, newData) : (newData ?? dataToKeep)
+    // Setting a field to undefined removes it.
     object = setInTracedMap(object, [field], data ?? undefined)
   }
-  return {
-    ...existingResource,
-    object,
-    needsHashSuffix: existingResource.needsHashSuffix && newResource.needsHashSuffix,
+  const needsHashSuffix = existingResource.needsHashSuffix && newResource.needsHashSuffix
+  return { ...existingResource, object, needsHashSuffix }
+}
+
+/**
+ * Returns the text of a file whose path is relative to a kustomization. If the repository does not have it,
+ * reports that and returns null.
+ */
+export function readKustomizationFile(
+  { repository, folder }: KustomizationPlace,
+  relativePath: TracedString,
+): TracedString | null {
+  const file = toNormalizedPath(folder, relativePath.value)
+  const text = repository.files.get(file)
+  if (text === undefined) {
+    repository.reportGap({
+      file: relativePath.location.file,
+      reason: repository.explainSkippedFile(file) ?? t`${relativePath.value} is not in this repository.`,
+      line: relativePath.location.line,
+      isOurLimitation: repository.isOutsideOrTooLarge(file),
+    })
+    return null
   }
+  // The text is the whole file, so each of its lines is the same line of that file.
+  return { kind: 'scalar', value: text, location: { file, line: 1 }, locateLine: (line) => ({ file, line }) }
 }

@@ -3,7 +3,7 @@ import { mergePatch } from '../merge-patch.ts'
 import { toNormalizedPath } from '../repository.ts'
 import { parseEmbeddedValues } from '../read-traced.ts'
 import {
-  getTracedItems,
+  getTracedStringList,
   getTracedMap,
   getTracedMaps,
   mergeTraced,
@@ -19,96 +19,131 @@ import {
 import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
 import { type Build, BuildError, helmChartPlaceholderKind, createResource } from './resource.ts'
 
-// Values here are "traced": the `at` of each is the file and line where it is written.
+// Handles the `helmCharts` of a kustomization.yaml. Kustomize renders each chart during its build. We only
+// merge the chart's values, and add a placeholder object that `chart-cluster.ts` evaluates after the build.
 
-/**
- * Adds one placeholder object for each entry of a kustomization's `helmCharts`, so that its `namespace`
- * applies to the charts as well. The charts are rendered later.
- */
-export function generateCharts(site: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
-  const chartHome = toNormalizedPath(
-    site.folder,
-    getTracedString(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts',
-  )
-  const charts = getTracedMaps(kustomization, ['helmCharts']).map((chart) =>
-    createResource(createChartObject(site, chart, chartHome)),
-  )
-  // The objects that the charts render are unknown so far (`isPartial`), and patches may be meant for them.
-  return charts.length === 0
-    ? build
-    : { ...build, resources: [...build.resources, ...charts], hasUnknownObjects: true }
+/** The result of reading one or more values files. */
+interface LoadedValues {
+  readonly values: TracedMap
+  /** One stand-in text for each file that is encrypted or absent. */
+  readonly unreadableFiles: readonly TracedScalar[]
+  readonly readableFilePaths: readonly string[]
 }
 
-function createChartObject(site: KustomizationPlace, chart: TracedMap, chartHome: string): TracedMap {
+/** The `encryptedText` of the stand-in for a file that the repository does not have. */
+const absentEncryptedText = ''
+
+/**
+ * Adds one placeholder object for each entry of `helmCharts`, so that the kustomization's `namespace` applies
+ * to the charts as well.
+ */
+export function generateCharts(context: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
+  const charts = getTracedMaps(kustomization, ['helmCharts'])
+  if (charts.length === 0) return build
+  const relativeChartHome = getTracedString(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts'
+  const chartHome = toNormalizedPath(context.folder, relativeChartHome)
+  const placeholders = charts.map((chart) =>
+    createResource(createPlaceholderObject(context, chart, chartHome)),
+  )
+  // We do not know the objects that the charts render, and patches may be meant for them.
+  return { ...build, resources: [...build.resources, ...placeholders], hasUnknownObjects: true }
+}
+
+/** Creates an object of a made-up kind, with everything that is needed to evaluate the chart later. */
+function createPlaceholderObject(
+  context: KustomizationPlace,
+  chart: TracedMap,
+  chartHome: string,
+): TracedMap {
   const { location } = chart
-  const name =
+  const releaseName =
     getTracedString(chart, ['releaseName']) ??
     getTracedString(chart, ['nameTemplate']) ??
     traceJson('release-name', location)
-  const { values, missing, files } = mergeChartValues(site, chart)
-  // Kustomize downloads a chart with a repository and a version into a folder of its own.
-  const isDownloaded =
-    getTracedString(chart, ['repo']) !== null && getTracedString(chart, ['version']) !== null
-  const folder = isDownloaded ? null : toNormalizedPath(chartHome, getStringOrEmpty(chart, ['name']))
+  const namespace = getTracedString(chart, ['namespace'])
+  const { values, unreadableFiles, readableFilePaths } = loadAllValues(context, chart)
   return createTracedMapFromFields(location, {
     kind: traceJson(helmChartPlaceholderKind, location),
     spec: chart,
-    folder: traceJson(folder, location),
+    folder: traceJson(findLocalChartFolder(chart, chartHome), location),
     values,
-    missing: { kind: 'list', items: missing, location },
-    files: traceJson(files, location),
-    metadata: createTracedMapFromFields(name.location, {
-      name,
-      namespace: getTracedString(chart, ['namespace']),
-    }),
+    missing: { kind: 'list', items: unreadableFiles, location },
+    files: traceJson(readableFilePaths, location),
+    metadata: createTracedMapFromFields(releaseName.location, { name: releaseName, namespace }),
   })
 }
 
 /**
- * Merges the values of a chart in the order of Kustomize. Files that are encrypted or absent are listed in
- * `missing`, and the others in `files`.
+ * Returns the folder in which Kustomize looks for a chart. Returns null for a chart with a `repo` and a
+ * `version`, which it downloads into a folder of its own.
  */
-function mergeChartValues(
-  site: KustomizationPlace,
-  chart: TracedMap,
-): {
-  readonly values: TracedMap
-  readonly missing: readonly TracedScalar[]
-  readonly files: readonly string[]
-} {
-  const files: string[] = []
-  const missing: TracedScalar[] = []
-  const empty = createTracedMap(chart.location)
-  const readValuesFile = (name: TracedString | null): TracedMap => {
-    if (!name) return empty
-    const file = readKustomizationFile(site, name)
-    if (!file || isEncryptedText(file.value)) {
-      missing.push(createEncryptedPlaceholder(name.value, file?.value ?? '', name.location))
-      return empty
-    }
-    const result = parseEmbeddedValues(file)
-    if (!result.ok) throw new BuildError(`${name.value}: ${result.message}`)
-    files.push(file.location.file)
-    return result.values
+function findLocalChartFolder(chart: TracedMap, chartHome: string): string | null {
+  const isDownloaded =
+    getTracedString(chart, ['repo']) !== null && getTracedString(chart, ['version']) !== null
+  return isDownloaded ? null : toNormalizedPath(chartHome, getStringOrEmpty(chart, ['name']))
+}
+
+/** Merges `valuesFile` and `valuesInline`, and then each of the `additionalValuesFiles` on top. */
+function loadAllValues(context: KustomizationPlace, chart: TracedMap): LoadedValues {
+  const mainValues = loadMainValues(context, chart)
+  const additionalValues = getTracedStringList(chart, ['additionalValuesFiles']).map((relativePath) =>
+    loadValuesFile(context, chart, relativePath),
+  )
+  const layers = [mainValues, ...additionalValues]
+  return {
+    values: layers.map(({ values }) => values).reduce(mergeTraced),
+    unreadableFiles: layers.flatMap(({ unreadableFiles }) => unreadableFiles),
+    readableFilePaths: layers.flatMap(({ readableFilePaths }) => readableFilePaths),
   }
-  const inlineValues = getTracedMap(chart, ['valuesInline']) ?? empty
-  // With `override`, the inline values win. With `merge`, the file wins. With `replace`, they replace the
-  // file.
-  const mergeMode = getTracedString(chart, ['valuesMerge'])?.value ?? 'override'
-  const inlineReplacesFile = mergeMode === 'replace' && inlineValues.entries.size > 0
-  let values = inlineValues
-  if (!inlineReplacesFile) {
-    const fileValues = readValuesFile(getTracedString(chart, ['valuesFile']))
-    values =
-      mergeMode === 'merge' ? mergeInline(inlineValues, fileValues) : mergeInline(fileValues, inlineValues)
-  }
-  for (const item of getTracedItems(chart, ['additionalValuesFiles']))
-    values = mergeTraced(values, readValuesFile(getTracedString(item, [])))
-  return { values, missing, files }
 }
 
 /**
- * Kustomize merges `valuesFile` and `valuesInline` itself, so a null removes a key, and never reaches Helm.
+ * Combines `valuesFile` and `valuesInline` as `valuesMerge` says. With `override`, the inline values win.
+ * With `merge`, the file wins. With `replace`, inline values replace the whole file.
  */
-const mergeInline = (base: TracedMap, overrides: TracedMap): TracedMap =>
-  mergePatch(base, overrides, { shouldTakePatchLocation: true })
+function loadMainValues(context: KustomizationPlace, chart: TracedMap): LoadedValues {
+  const inlineValues = getTracedMap(chart, ['valuesInline']) ?? createTracedMap(chart.location)
+  const mergeMode = getTracedString(chart, ['valuesMerge'])?.value ?? 'override'
+  const isFileReplaced = mergeMode === 'replace' && inlineValues.entries.size > 0
+  if (isFileReplaced) return { values: inlineValues, unreadableFiles: [], readableFilePaths: [] }
+
+  const valuesFile = loadValuesFile(context, chart, getTracedString(chart, ['valuesFile']))
+  if (mergeMode === 'merge') {
+    return { ...valuesFile, values: mergeLikeKustomize({ base: inlineValues, overrides: valuesFile.values }) }
+  }
+  return { ...valuesFile, values: mergeLikeKustomize({ base: valuesFile.values, overrides: inlineValues }) }
+}
+
+/** Kustomize does this merge itself, so a null removes a key, and never reaches Helm. */
+function mergeLikeKustomize({
+  base,
+  overrides,
+}: {
+  readonly base: TracedMap
+  readonly overrides: TracedMap
+}): TracedMap {
+  return mergePatch(base, overrides, { shouldTakePatchLocation: true })
+}
+
+/** The values are empty if there is no path, or if the file is encrypted or absent. */
+function loadValuesFile(
+  context: KustomizationPlace,
+  chart: TracedMap,
+  relativePath: TracedString | null,
+): LoadedValues {
+  const noValues: LoadedValues = {
+    values: createTracedMap(chart.location),
+    unreadableFiles: [],
+    readableFilePaths: [],
+  }
+  if (!relativePath) return noValues
+  const content = readKustomizationFile(context, relativePath)
+  if (!content || isEncryptedText(content.value)) {
+    const encryptedText = content?.value ?? absentEncryptedText
+    const standIn = createEncryptedPlaceholder(relativePath.value, encryptedText, relativePath.location)
+    return { ...noValues, unreadableFiles: [standIn] }
+  }
+  const result = parseEmbeddedValues(content)
+  if (!result.ok) throw new BuildError(`${relativePath.value}: ${result.message}`)
+  return { values: result.values, unreadableFiles: [], readableFilePaths: [content.location.file] }
+}

@@ -7,166 +7,192 @@ import {
   getStringOrEmpty,
   type TracedValue,
   type TracedMap,
+  traceJson,
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
-// Applies the JSON patches of a kustomization. Our trees are normally immutable. For speed, a patch copies
-// each map or list once, and then edits the copy in place.
+// Applies the JSON patches of a kustomization. Our trees are normally immutable. But a patch may have
+// thousands of operations, so each map or list is cloned only once, and the clone is then edited in place.
 
-/** The copied maps and lists that may be edited in place, each with its children. */
-export type PatchedCopies = Map<TracedValue, Children>
+/** The keys of a JSON pointer, such as `spec` and `values` for `/spec/values`. */
+type Pointer = readonly string[]
+
+type EditableChildren = Map<string, TracedValue> | TracedValue[]
+
+/** A clone of a map or list. Changing `children` changes `node`. */
+interface EditableNode {
+  readonly node: TracedValue
+  readonly children: EditableChildren
+}
+
+/** The maps and lists that patches have already cloned, and may therefore edit in place. */
+export type PatchedCopies = Map<TracedValue, EditableChildren>
 
 /**
  * Applies a JSON patch (RFC 6902). As in Kustomize, `replace` also adds a key.
- * @param copies the copies of earlier patches. They are edited in place, except for the target itself and its
- *   `metadata`, so that the caller can still read its old name and namespace.
+ * @param editableNodes the clones from earlier patches; this patch adds its own
  */
 export function applyJsonPatch(
   target: TracedMap,
   operations: readonly TracedValue[],
-  copies: PatchedCopies,
+  editableNodes: PatchedCopies,
 ): TracedMap {
-  copies.delete(target)
-  copies.delete(target.entries.get('metadata') ?? target)
-  const document = new PatchedDocument(target, copies)
+  // The target and its `metadata` must stay as they are, so that the caller can still read the old name and
+  // namespace.
+  editableNodes.delete(target)
+  const metadata = target.entries.get('metadata')
+  if (metadata) editableNodes.delete(metadata)
+
+  const document = new PatchedDocument(target, editableNodes)
   for (const operation of operations) document.apply(operation)
   return document.root.kind === 'map' ? document.root : target
 }
 
-type Pointer = readonly string[]
-
-/** Splits a JSON pointer into its keys. */
-const parsePointer = (text: string): Pointer =>
-  text
-    .split('/')
-    .slice(1)
-    .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'))
-
-type Children = Map<string, TracedValue> | TracedValue[]
-
-/**
- * Copies each map and list when it is first changed, and then edits the copy. A patch may have thousands of
- * operations.
- */
+/** An object while the operations of one patch are applied to it. */
 class PatchedDocument {
   root: TracedValue
-  private readonly copies: PatchedCopies
-  /** Limits `copy` operations, because each copy of a field into itself can double the size. */
-  private copiedSize = 0
+  private readonly editableNodes: PatchedCopies
+  private totalSizeOfCopyOperations = 0
 
-  constructor(root: TracedValue, copies: PatchedCopies) {
+  constructor(root: TracedValue, editableNodes: PatchedCopies) {
     this.root = root
-    this.copies = copies
+    this.editableNodes = editableNodes
   }
 
   apply(operation: TracedValue): void {
-    const readField = (field: string): string => getStringOrEmpty(operation, [field])
-    const [op, path, from] = [
-      readField('op'),
-      parsePointer(readField('path')),
-      parsePointer(readField('from')),
-    ]
-    const value = getTracedValue(operation, ['value']) ?? {
-      kind: 'scalar',
-      value: null,
-      location: operation.location,
-    }
-    if (op === 'add') this.insert(path, value)
-    else if (op === 'replace') this.replace(path, value)
-    else if (op === 'remove') this.remove(path)
-    else if (op === 'copy' || op === 'move') {
-      const source = getTracedValue(this.root, from)
-      if (!source) throw new BuildError(`${op} ${readField('from')}: there is nothing at this path`)
-      if (op === 'move') this.remove(from)
-      else this.markAsShared(source)
-      this.insert(path, source)
-    } else if (op === 'test') {
-      const actualValue = getTracedValue(this.root, path)
-      if (!isSameJson(actualValue ? toPlainJson(actualValue) : null, toPlainJson(value)))
-        throw new BuildError(`test ${readField('path')}: the value is another one`)
-    } else throw new BuildError(`"${op}" is not an operation of a JSON patch`)
+    const operationName = getStringOrEmpty(operation, ['op'])
+    const pointerText = getStringOrEmpty(operation, ['path'])
+    const pointer = parsePointer(pointerText)
+    const value = getTracedValue(operation, ['value']) ?? traceJson(null, operation.location)
+    if (operationName === 'add') this.insert(pointer, value)
+    else if (operationName === 'replace') this.replace(pointer, value)
+    else if (operationName === 'remove') this.remove(pointer)
+    else if (operationName === 'test') this.requireEqualValue(pointerText, value)
+    else if (operationName === 'copy' || operationName === 'move') {
+      this.copyOrMove(operationName, getStringOrEmpty(operation, ['from']), pointer)
+    } else throw new BuildError(`"${operationName}" is not an operation of a JSON patch`)
   }
 
-  private insert(path: Pointer, value: TracedValue): void {
-    const key = path.at(-1)
-    const siblings = key === undefined ? null : this.getEditableSiblings(path)
-    if (!Array.isArray(siblings)) {
-      this.replace(path, value)
+  private insert(pointer: Pointer, value: TracedValue): void {
+    const key = pointer.at(-1)
+    const container = key === undefined ? null : this.getEditableContainer(pointer)
+    if (key === undefined || !Array.isArray(container)) {
+      this.replace(pointer, value)
       return
     }
-    // `-` appends, and a negative index counts from the end.
-    const index = key === '-' ? siblings.length : Number(key) + (Number(key) < 0 ? siblings.length : 0)
-    if (!Number.isInteger(index) || index < 0 || index > siblings.length)
-      throw new BuildError(`/${path.join('/')}: the list has ${siblings.length} items`)
-    siblings.splice(index, 0, value)
+    const index = toInsertionIndex(key, container.length)
+    const isValidIndex = Number.isInteger(index) && index >= 0 && index <= container.length
+    if (!isValidIndex) throw new BuildError(`/${pointer.join('/')}: the list has ${container.length} items`)
+    container.splice(index, 0, value)
   }
 
-  private replace(path: Pointer, value: TracedValue): void {
-    const key = path.at(-1)
+  private replace(pointer: Pointer, value: TracedValue): void {
+    const key = pointer.at(-1)
     if (key === undefined) {
       this.root = value
       return
     }
-    const siblings = this.getEditableSiblings(path)
-    if (Array.isArray(siblings)) this.requireValue(path)
-    setChild(siblings, key, value)
+    const container = this.getEditableContainer(pointer)
+    if (Array.isArray(container)) this.requireExistingValue(pointer)
+    setChild(container, key, value)
   }
 
-  private remove(path: Pointer): void {
-    const siblings = this.getEditableSiblings(path)
-    this.requireValue(path)
-    const key = path.at(-1) ?? ''
-    if (Array.isArray(siblings)) siblings.splice(Number(key), 1)
-    else siblings.delete(key)
+  private remove(pointer: Pointer): void {
+    const container = this.getEditableContainer(pointer)
+    this.requireExistingValue(pointer)
+    const key = pointer.at(-1) ?? ''
+    if (Array.isArray(container)) container.splice(Number(key), 1)
+    else container.delete(key)
   }
 
-  private requireValue(path: Pointer): void {
-    if (!getTracedValue(this.root, path))
-      throw new BuildError(`/${path.join('/')}: there is nothing at this path`)
-  }
-
-  /** Returns the children of the parent of a path, ready to be edited. */
-  private getEditableSiblings(path: Pointer): Children {
-    let [parent, children] = this.makeEditable(this.root, path)
-    this.root = parent
-    for (const key of path.slice(0, -1)) {
-      const [child, grandchildren] = this.makeEditable(getTracedValue(parent, [key]), path)
-      setChild(children, key, child)
-      parent = child
-      children = grandchildren
+  private copyOrMove(operationName: 'copy' | 'move', sourceText: string, destination: Pointer): void {
+    const source = parsePointer(sourceText)
+    const value = getTracedValue(this.root, source)
+    if (!value) throw new BuildError(`${operationName} ${sourceText}: there is nothing at this path`)
+    if (operationName === 'move') {
+      this.remove(source)
+    } else {
+      this.forbidEditsInPlace(value)
+      this.countTowardsSizeLimit(value)
     }
-    return children
+    this.insert(destination, value)
+  }
+
+  private requireEqualValue(pointerText: string, expectedValue: TracedValue): void {
+    const actualValue = getTracedValue(this.root, parsePointer(pointerText))
+    const actualJson = actualValue ? toPlainJson(actualValue) : null
+    if (!isSameJson(actualJson, toPlainJson(expectedValue)))
+      throw new BuildError(`test ${pointerText}: the value is another one`)
+  }
+
+  private requireExistingValue(pointer: Pointer): void {
+    if (!getTracedValue(this.root, pointer))
+      throw new BuildError(`/${pointer.join('/')}: there is nothing at this path`)
   }
 
   /**
-   * Returns a copy of a map or list that may be edited in place, with its children. `path` is only for the
-   * message.
+   * Returns the entries or items among which the last key of a pointer is found. All nodes on the way there
+   * become editable.
    */
-  private makeEditable(node: TracedValue | undefined, path: Pointer): readonly [TracedValue, Children] {
-    if (!node || node.kind === 'scalar') throw new BuildError(`/${path.join('/')}: its parent does not exist`)
-    const copiedChildren = this.copies.get(node)
-    if (copiedChildren) return [node, copiedChildren]
-    const children = node.kind === 'map' ? new Map(node.entries) : [...node.items]
-    const copy: TracedValue = Array.isArray(children)
-      ? { kind: 'list', items: children, location: node.location }
-      : { kind: 'map', entries: children, location: node.location }
-    this.copies.set(copy, children)
-    return [copy, children]
+  private getEditableContainer(pointer: Pointer): EditableChildren {
+    let parent = this.makeEditable(this.root, pointer)
+    this.root = parent.node
+    for (const key of pointer.slice(0, -1)) {
+      const child = this.makeEditable(getTracedValue(parent.node, [key]), pointer)
+      setChild(parent.children, key, child.node)
+      parent = child
+    }
+    return parent.children
   }
 
-  /** A value that is in two places must no longer be edited in place. */
-  private markAsShared(value: TracedValue): void {
-    const nodes = [value]
-    for (const node of nodes) {
-      for (const child of this.copies.get(node)?.values() ?? []) nodes.push(child)
-      this.copies.delete(node)
+  /** Clones a map or list, unless it is already a clone. */
+  private makeEditable(node: TracedValue | undefined, pointerForMessage: Pointer): EditableNode {
+    if (!node || node.kind === 'scalar')
+      throw new BuildError(`/${pointerForMessage.join('/')}: its parent does not exist`)
+    const existingChildren = this.editableNodes.get(node)
+    if (existingChildren) return { node, children: existingChildren }
+    const children = node.kind === 'map' ? new Map(node.entries) : [...node.items]
+    const clone: TracedValue = Array.isArray(children)
+      ? { kind: 'list', items: children, location: node.location }
+      : { kind: 'map', entries: children, location: node.location }
+    this.editableNodes.set(clone, children)
+    return { node: clone, children }
+  }
+
+  /** After a `copy`, a value is in two places, so an edit of it or its descendants must clone them again. */
+  private forbidEditsInPlace(value: TracedValue): void {
+    const pendingNodes = [value]
+    for (let node = pendingNodes.pop(); node; node = pendingNodes.pop()) {
+      const children = this.editableNodes.get(node)?.values() ?? []
+      for (const child of children) pendingNodes.push(child)
+      this.editableNodes.delete(node)
     }
-    this.copiedSize += measureTracedSize(value)
-    if (this.copiedSize > inputLimits.textCharacters) throw new BuildError('an object is larger than 1 MiB')
+  }
+
+  /** Limits `copy` operations, because each copy of a field into itself can double the size. */
+  private countTowardsSizeLimit(copiedValue: TracedValue): void {
+    this.totalSizeOfCopyOperations += measureTracedSize(copiedValue)
+    if (this.totalSizeOfCopyOperations > inputLimits.textCharacters)
+      throw new BuildError('an object is larger than 1 MiB')
   }
 }
 
-function setChild(children: Children, key: string, value: TracedValue): void {
+/** Splits a JSON pointer into its keys. In a key, `~1` stands for a slash, and `~0` for a tilde. */
+function parsePointer(pointerText: string): Pointer {
+  return pointerText
+    .split('/')
+    .slice(1)
+    .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'))
+}
+
+/** The key `-` appends, and a negative index counts from the end. */
+function toInsertionIndex(key: string, itemCount: number): number {
+  if (key === '-') return itemCount
+  const index = Number(key)
+  return index < 0 ? itemCount + index : index
+}
+
+function setChild(children: EditableChildren, key: string, value: TracedValue): void {
   if (Array.isArray(children)) children[Number(key)] = value
   else children.set(key, value)
 }

@@ -7,7 +7,7 @@ import { BuildError } from './resource.ts'
 const toNameSet = (text: string): ReadonlySet<string> => new Set(text.toLowerCase().split(/\s+/))
 
 /** Source: kubernetes-sigs/kustomize, api/types. */
-const topFields = toNameSet(
+const topLevelFields = toNameSet(
   `apiVersion kind metadata openapi namePrefix nameSuffix namespace commonLabels labels commonAnnotations patchesStrategicMerge
   patchesJson6902 patches images imageTags replacements replicas vars sortOptions resources components crds bases configMapGenerator
   secretGenerator helmGlobals helmCharts helmChartInflationGenerator generatorOptions configurations generators transformers validators
@@ -15,26 +15,30 @@ const topFields = toNameSet(
 )
 const patchFields = toNameSet('path patch target options')
 const targetFields = toNameSet('group version kind name namespace labelSelector annotationSelector')
-const generatorFields = 'name namespace behavior literals files envs env options'
-const itemFields = {
+const generatorFields = toNameSet('name namespace behavior literals files envs env options')
+const itemFieldsByListField = {
   patches: patchFields,
   patchesJson6902: patchFields,
-  configMapGenerator: toNameSet(generatorFields),
-  secretGenerator: toNameSet(`${generatorFields} type`),
+  configMapGenerator: generatorFields,
+  secretGenerator: new Set([...generatorFields, 'type']),
 }
 
 /** @throws BuildError if a kustomization has a field that Kustomize does not know */
 export function requireKnownFields(kustomization: TracedMap): void {
-  requireFields(kustomization, topFields)
-  for (const [listField, fields] of Object.entries(itemFields))
+  rejectUnknownFields(kustomization, topLevelFields)
+  for (const [listField, itemFields] of Object.entries(itemFieldsByListField)) {
     for (const item of getTracedItems(kustomization, [listField])) {
-      requireFields(item, fields)
-      requireFields(getTracedValue(item, ['target']), targetFields)
+      rejectUnknownFields(item, itemFields)
+      rejectUnknownFields(getTracedValue(item, ['target']), targetFields)
     }
+  }
 }
 
-function requireFields(node: TracedValue | undefined, knownFields: ReadonlySet<string>): void {
-  for (const [key, { location }] of node?.kind === 'map' ? node.entries : [])
-    if (!knownFields.has(key.toLowerCase()))
-      throw new BuildError(`${location.file}:${location.line}: unknown field "${key}"`)
+function rejectUnknownFields(node: TracedValue | undefined, knownFields: ReadonlySet<string>): void {
+  if (node?.kind !== 'map') return
+  for (const [field, { location }] of node.entries) {
+    if (!knownFields.has(field.toLowerCase())) {
+      throw new BuildError(`${location.file}:${location.line}: unknown field "${field}"`)
+    }
+  }
 }

@@ -3,6 +3,7 @@ import { memoizePerObject } from '../../../core/text/once-for.ts'
 import type { RepositoryGap } from '../traced-cluster.ts'
 import { toNormalizedPath, readFileObjects, type Repository } from '../repository.ts'
 import {
+  getStringList,
   getTracedItems,
   setInTracedMap,
   getTracedString,
@@ -11,7 +12,12 @@ import {
   type TracedString,
   getTracedStringList,
 } from '../traced.ts'
-import { mergeConfigurations, noConfiguration, readConfiguration } from './configuration.ts'
+import {
+  type Configuration,
+  mergeConfigurations,
+  noConfiguration,
+  readConfiguration,
+} from './configuration.ts'
 import { generateObjects, type KustomizationPlace } from './generators.ts'
 import { generateCharts } from './helm-charts.ts'
 import { requireKnownFields } from './known-fields.ts'
@@ -29,30 +35,15 @@ import {
 import { transformObjects } from './transformers.ts'
 
 // Implements `kustomize build`, as far as virtual clusters need it. A `Build` holds the objects that a folder
-// has produced so far. It `isPartial` if some objects are unknown. `repository.spend` counts work, and throws
-// once a repository has caused too much.
+// has produced so far. What we cannot evaluate is reported to the repository as a "gap". Source:
+// kubernetes-sigs/kustomize, api/internal/target.
 
-const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
-
-/** Returns the kustomization file of a folder, or null if it has none. */
-export const findKustomizationFile = ({ files }: Repository, folder: string): string | null =>
-  fileNames.map((name) => toNormalizedPath(folder, name)).find((path) => files.has(path)) ?? null
-
-/** A kustomization, and the folders that lead to it, to find cycles. */
 interface BuildContext extends KustomizationPlace {
+  /** The folders that lead to this kustomization, including its own, to find cycles. */
   readonly folderStack: readonly string[]
 }
 
-/**
- * Builds the objects of a kustomization in the order of Kustomize. Source: kubernetes-sigs/kustomize,
- * api/internal/target.
- * @throws BuildError if Kustomize rejects it
- */
-export const buildKustomization = (
-  site: KustomizationPlace,
-  kustomization: TracedMap,
-): readonly TracedMap[] =>
-  finishObjects(applyKustomizationFields({ ...site, folderStack: [site.folder] }, kustomization, emptyBuild))
+const kustomizationFileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
 const emptyBuild: Build = { resources: [], configuration: noConfiguration, hasUnknownObjects: false }
 
@@ -61,155 +52,15 @@ const emptyBuild: Build = { resources: [], configuration: noConfiguration, hasUn
  * them.
  */
 const maxObjects = 20_000
-
 /** Folders that include each other more deeply would overflow the stack. */
 const maxFolderDepth = 100
-
-const workPerFolder = 10
-
-function applyKustomizationFields(
-  context: BuildContext,
-  kustomization: TracedMap,
-  initialBuild: Build,
-): Build {
-  reportUnsupportedFields(context, kustomization)
-  const readTexts = (field: string): readonly TracedString[] => getTracedStringList(kustomization, [field])
-
-  // Collect the objects of the listed files and folders.
-  const parts = [...readTexts('resources'), ...readTexts('bases')].map((entry) => buildEntry(context, entry))
-  const configuration = readTexts('configurations')
-    .flatMap((name) => context.repository.readDocuments(toNormalizedPath(context.folder, name.value)))
-    .map(readConfiguration)
-    .concat(parts.map((part) => part.configuration))
-    .reduce(mergeConfigurations, initialBuild.configuration)
-  const withResources: Build = {
-    resources: [initialBuild, ...parts].flatMap(({ resources }) => resources),
-    configuration,
-    hasUnknownObjects:
-      [initialBuild, ...parts].some(({ hasUnknownObjects }) => hasUnknownObjects) ||
-      getTracedItems(kustomization, ['generators']).length > 0,
-  }
-  context.repository.chargeWorkBudget(workPerFolder + withResources.resources.length)
-  requireUnique(withResources)
-
-  // Add generated objects and components.
-  const withGenerated = generateCharts(
-    context,
-    kustomization,
-    generateObjects(context, kustomization, withResources),
-  )
-  const withComponents = readTexts('components').reduce(
-    (build, entry) => addComponent(context, entry, build),
-    withGenerated,
-  )
-
-  // Change the objects: patches, then names and labels, then JSON patches and replacements.
-  const readPatches = (field: string): readonly TracedValue[] => getTracedItems(kustomization, [field])
-  const withPatches = applyPatches(
-    context,
-    [...readPatches('patchesStrategicMerge'), ...readPatches('patches')],
-    withComponents,
-  )
-  const withFinalNames = {
-    ...withPatches,
-    resources: transformObjects(withPatches.resources, kustomization, withPatches.configuration),
-  }
-  if (kustomization.entries.has('namespace')) requireUnique(withFinalNames)
-  return replaceFields(
-    context,
-    kustomization,
-    applyPatches(context, readPatches('patchesJson6902'), withFinalNames),
-  )
-}
-
-/** Throws if two objects have the same kind, namespace and name, as Kustomize does. */
-function requireUnique({ resources }: Build): void {
-  if (resources.length > maxObjects) throw new BuildError(`it has more than ${maxObjects} objects`)
-  const seenKeys = new Set<string>()
-  for (const resource of resources) {
-    const { group, kind } = parseGroupVersionKind(resource.object)
-    if (kind === helmChartPlaceholderKind) continue
-    const { name, namespace } = getResourceIdentity(resource.object)
-    const key = `${group}/${kind} ${namespace}/${name}`
-    if (seenKeys.has(key)) throw new BuildError(`${kind} ${name} is there twice`)
-    seenKeys.add(key)
-  }
-}
-
-/** Caches the result and the problems of each folder, because many overlays share a base. */
-const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, readonly RepositoryGap[]]>())
-
-/** Builds a file or folder that is listed in `resources`. */
-function buildEntry(context: BuildContext, entry: TracedString): Build {
-  const { repository } = context
-  const path = toNormalizedPath(context.folder, entry.value)
-  if (repository.files.has(path))
-    return {
-      ...emptyBuild,
-      resources: readFileObjects(repository, path, 'kustomize').map((object) => createResource(object)),
-      hasUnknownObjects: !repository.isValidYaml(path),
-    }
-  if (repository.listFolder(path).length === 0) return reportExternalEntry(context, entry, path)
-  const cache = getBuildCache(repository)
-  const result = cache.get(path) ?? repository.captureGaps(() => buildIncludedFolder(context, path, null))
-  cache.set(path, result)
-  const [build, problems] = result
-  for (const problem of problems) repository.reportGap(problem)
-  return build
-}
-
-/** @param parentBuild the objects that a component changes; null for a folder in `resources` */
-function buildIncludedFolder(context: BuildContext, folder: string, parentBuild: Build | null): Build {
-  const initialBuild = parentBuild ?? emptyBuild
-  const file = findKustomizationFile(context.repository, folder)
-  if (file === null) throw new BuildError(`${folder} has no kustomization.yaml`)
-  if (context.folderStack.includes(folder)) throw new BuildError(`${folder} includes itself`)
-  if (context.folderStack.length > maxFolderDepth)
-    throw new BuildError(`its folders are more than ${maxFolderDepth} levels deep`)
-  const [kustomization] = context.repository.readDocuments(file)
-  if (kustomization?.kind !== 'map') return { ...initialBuild, hasUnknownObjects: true }
-  requireKnownFields(kustomization)
-  const isComponent = getTracedString(kustomization, ['kind'])?.value === 'Component'
-  if (isComponent && !parentBuild)
-    throw new BuildError(`${folder} is a Component, but is listed as a resource`)
-  if (!isComponent && parentBuild)
-    throw new BuildError(`${folder} is listed under components, but is not a Component`)
-  return applyKustomizationFields(
-    { repository: context.repository, folder, file, folderStack: [...context.folderStack, folder] },
-    kustomization,
-    initialBuild,
-  )
-}
-
-function addComponent(context: BuildContext, entry: TracedString, build: Build): Build {
-  const path = toNormalizedPath(context.folder, entry.value)
-  if (context.repository.listFolder(path).length > 0) return buildIncludedFolder(context, path, build)
-  return { ...build, hasUnknownObjects: reportExternalEntry(context, entry, path).hasUnknownObjects }
-}
-
 /**
- * Reports an entry that we cannot read, such as a URL or a path outside of the opened folder. Throws for any
- * other path, because it should exist.
+ * Besides its objects, each folder counts as this many steps towards the limit on the work for a repository.
  */
-function reportExternalEntry(
-  { repository, file }: BuildContext,
-  { value, location }: TracedString,
-  path: string,
-): Build {
-  const unreadReason = repository.explainSkippedFile(path)
-  // Matches `https://…`, `git@…`, `github.com/…` and `…?ref=v1`.
-  const isRemote = /^[\w+-]+:\/\/|^[\w.-]+@|^[\w-]+\.[\w.-]+[/:]|\?ref=/.test(value)
-  if (unreadReason === null && !path.startsWith('..') && !isRemote)
-    throw new BuildError(`${value} does not exist`)
-  const reason = unreadReason ?? t`${value} is not in this repository.`
-  repository.reportGap({
-    file,
-    line: location.line,
-    reason,
-    isOurLimitation: !unreadReason || repository.isOutsideOrTooLarge(path),
-  })
-  return { ...emptyBuild, hasUnknownObjects: true }
-}
+const workStepsPerFolder = 10
+
+/** Matches `https://…`, `git@…`, `github.com/…` and `…?ref=v1`. */
+const remoteEntryPattern = /^[\w+-]+:\/\/|^[\w.-]+@|^[\w-]+\.[\w.-]+[/:]|\?ref=/
 
 /** The fields of a kustomization that we do not evaluate, each with the explanation for the user. */
 const unsupportedFields: Readonly<Record<string, () => string>> = {
@@ -220,22 +71,204 @@ const unsupportedFields: Readonly<Record<string, () => string>> = {
   vars: () => t`Variables (vars) are not evaluated. Use replacements instead.`,
 }
 
-function reportUnsupportedFields({ repository, file }: BuildContext, kustomization: TracedMap): void {
-  for (const [field, reason] of Object.entries(unsupportedFields)) {
-    const [firstItem] = getTracedItems(kustomization, [field])
-    if (firstItem)
-      repository.reportGap({ file, line: firstItem.location.line, reason: reason(), isOurLimitation: true })
-  }
+/** Caches the build and the gaps of each folder, because many overlays share a base. */
+const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, readonly RepositoryGap[]]>())
+
+/**
+ * Builds the objects of a kustomization.
+ * @throws BuildError if Kustomize rejects it
+ */
+export function buildKustomization(
+  context: KustomizationPlace,
+  kustomization: TracedMap,
+): readonly TracedMap[] {
+  const build = runBuildSteps({ ...context, folderStack: [context.folder] }, kustomization, emptyBuild)
+  // Hash suffixes are added, and references to renamed objects are updated, only once for the whole build.
+  return finishObjects(build)
+}
+
+/** Returns the kustomization file of a folder, or null if it has none. */
+export function findKustomizationFile({ files }: Repository, folder: string): string | null {
+  const candidatePaths = kustomizationFileNames.map((fileName) => toNormalizedPath(folder, fileName))
+  return candidatePaths.find((filePath) => files.has(filePath)) ?? null
 }
 
 /**
  * Adds the fields that Flux or Argo CD passes to a kustomization: lists are appended, and other fields
  * replaced.
  */
-export const extendKustomization = (kustomization: TracedMap, additions: TracedMap): TracedMap =>
-  [...additions.entries].reduce<TracedMap>((result, [field, value]) => {
-    const items = getTracedItems(result, [field])
+export function extendKustomization(kustomization: TracedMap, addedFields: TracedMap): TracedMap {
+  let extendedKustomization = kustomization
+  for (const [field, addedValue] of addedFields.entries) {
+    const existingItems = getTracedItems(extendedKustomization, [field])
     const newValue: TracedValue =
-      value.kind === 'list' ? { ...value, items: [...items, ...value.items] } : value
-    return setInTracedMap(result, [field], newValue)
-  }, kustomization)
+      addedValue.kind === 'list'
+        ? { ...addedValue, items: [...existingItems, ...addedValue.items] }
+        : addedValue
+    extendedKustomization = setInTracedMap(extendedKustomization, [field], newValue)
+  }
+  return extendedKustomization
+}
+
+/** Applies the fields of one kustomization in the order of Kustomize. */
+function runBuildSteps(context: BuildContext, kustomization: TracedMap, initialBuild: Build): Build {
+  reportUnsupportedFields(context, kustomization)
+  let build = addListedResources(context, kustomization, initialBuild)
+  context.repository.chargeWorkBudget(workStepsPerFolder + build.resources.length)
+  validateObjects(build)
+
+  build = generateObjects(context, kustomization, build)
+  build = generateCharts(context, kustomization, build)
+  for (const entry of getTracedStringList(kustomization, ['components'])) {
+    build = applyComponent(context, entry, build)
+  }
+
+  const patches = [
+    ...getTracedItems(kustomization, ['patchesStrategicMerge']),
+    ...getTracedItems(kustomization, ['patches']),
+  ]
+  build = applyPatches(context, patches, build)
+  build = { ...build, resources: transformObjects(build.resources, kustomization, build.configuration) }
+  // Moving all objects into one namespace can create duplicates.
+  if (kustomization.entries.has('namespace')) validateObjects(build)
+  build = applyPatches(context, getTracedItems(kustomization, ['patchesJson6902']), build)
+  return replaceFields(context, kustomization, build)
+}
+
+function reportUnsupportedFields({ repository, file }: BuildContext, kustomization: TracedMap): void {
+  for (const [field, explain] of Object.entries(unsupportedFields)) {
+    const [firstItem] = getTracedItems(kustomization, [field])
+    if (!firstItem) continue
+    repository.reportGap({ file, line: firstItem.location.line, reason: explain(), isOurLimitation: true })
+  }
+}
+
+/**
+ * Adds the objects of the files and folders under `resources` and `bases`, and merges their `configurations`.
+ */
+function addListedResources(context: BuildContext, kustomization: TracedMap, initialBuild: Build): Build {
+  const entries = [
+    ...getTracedStringList(kustomization, ['resources']),
+    ...getTracedStringList(kustomization, ['bases']),
+  ]
+  const includedBuilds = entries.map((entry) => buildResourceEntry(context, entry))
+  const configurations = [
+    ...readConfigurationFiles(context, kustomization),
+    ...includedBuilds.map(({ configuration }) => configuration),
+  ]
+  const allBuilds = [initialBuild, ...includedBuilds]
+  const hasGeneratorPlugins = getTracedItems(kustomization, ['generators']).length > 0
+  return {
+    resources: allBuilds.flatMap(({ resources }) => resources),
+    configuration: configurations.reduce(mergeConfigurations, initialBuild.configuration),
+    hasUnknownObjects: hasGeneratorPlugins || allBuilds.some(({ hasUnknownObjects }) => hasUnknownObjects),
+  }
+}
+
+function readConfigurationFiles(
+  { repository, folder }: BuildContext,
+  kustomization: TracedMap,
+): readonly Configuration[] {
+  return getStringList(kustomization, ['configurations'])
+    .flatMap((relativePath) => repository.readDocuments(toNormalizedPath(folder, relativePath)))
+    .map(readConfiguration)
+}
+
+/**
+ * Throws if there are too many objects for us or, as Kustomize does, if two have the same kind, namespace and
+ * name.
+ */
+function validateObjects({ resources }: Build): void {
+  if (resources.length > maxObjects) throw new BuildError(`it has more than ${maxObjects} objects`)
+  const seenKeys = new Set<string>()
+  for (const { object } of resources) {
+    const { group, kind } = parseGroupVersionKind(object)
+    // Kustomize never sees our placeholders for charts, so they may share a name.
+    if (kind === helmChartPlaceholderKind) continue
+    const { name, namespace } = getResourceIdentity(object)
+    const key = `${group}/${kind} ${namespace}/${name}`
+    if (seenKeys.has(key)) throw new BuildError(`${kind} ${name} is there twice`)
+    seenKeys.add(key)
+  }
+}
+
+/** Builds a file or folder that is listed under `resources`. */
+function buildResourceEntry(context: BuildContext, entry: TracedString): Build {
+  const { repository } = context
+  const entryPath = toNormalizedPath(context.folder, entry.value)
+  if (repository.files.has(entryPath)) return readManifestFile(repository, entryPath)
+  if (repository.listFolder(entryPath).length > 0) return buildFolderCached(context, entryPath)
+  reportOrRejectAbsentEntry(context, entry, entryPath)
+  return { ...emptyBuild, hasUnknownObjects: true }
+}
+
+function readManifestFile(repository: Repository, filePath: string): Build {
+  const resources = readFileObjects(repository, filePath, 'kustomize').map((object) => createResource(object))
+  return { ...emptyBuild, resources, hasUnknownObjects: !repository.isValidYaml(filePath) }
+}
+
+/** Builds a folder once, but reports its gaps each time that it is included. */
+function buildFolderCached(context: BuildContext, folder: string): Build {
+  const { repository } = context
+  const cache = getBuildCache(repository)
+  const buildAndGaps = cache.get(folder) ?? repository.captureGaps(() => buildIncludedFolder(context, folder))
+  cache.set(folder, buildAndGaps)
+  const [build, gaps] = buildAndGaps
+  for (const gap of gaps) repository.reportGap(gap)
+  return build
+}
+
+/** Applies an entry of `components`. Unlike a resource, a component can change the objects built so far. */
+function applyComponent(context: BuildContext, entry: TracedString, build: Build): Build {
+  const folder = toNormalizedPath(context.folder, entry.value)
+  if (context.repository.listFolder(folder).length > 0) return buildIncludedFolder(context, folder, build)
+  reportOrRejectAbsentEntry(context, entry, folder)
+  return { ...build, hasUnknownObjects: true }
+}
+
+/** @param parentBuild the objects that a component changes; left out for a folder under `resources` */
+function buildIncludedFolder(
+  { repository, folderStack }: BuildContext,
+  folder: string,
+  parentBuild?: Build,
+): Build {
+  const initialBuild = parentBuild ?? emptyBuild
+  const file = findKustomizationFile(repository, folder)
+  if (file === null) throw new BuildError(`${folder} has no kustomization.yaml`)
+  if (folderStack.includes(folder)) throw new BuildError(`${folder} includes itself`)
+  if (folderStack.length > maxFolderDepth)
+    throw new BuildError(`its folders are more than ${maxFolderDepth} levels deep`)
+  const [kustomization] = repository.readDocuments(file)
+  if (kustomization?.kind !== 'map') return { ...initialBuild, hasUnknownObjects: true }
+  requireKnownFields(kustomization)
+
+  const isComponent = getTracedString(kustomization, ['kind'])?.value === 'Component'
+  const isListedAsComponent = parentBuild !== undefined
+  if (isComponent && !isListedAsComponent)
+    throw new BuildError(`${folder} is a Component, but is listed as a resource`)
+  if (!isComponent && isListedAsComponent)
+    throw new BuildError(`${folder} is listed under components, but is not a Component`)
+  const folderContext = { repository, folder, file, folderStack: [...folderStack, folder] }
+  return runBuildSteps(folderContext, kustomization, initialBuild)
+}
+
+/**
+ * Handles an entry whose file or folder we do not have. It is a gap if it may exist: a URL, a path outside of
+ * the opened folder, or a file that was skipped while loading. Otherwise, the build fails.
+ */
+function reportOrRejectAbsentEntry(
+  { repository, file }: BuildContext,
+  entry: TracedString,
+  entryPath: string,
+): void {
+  const skipReason = repository.explainSkippedFile(entryPath)
+  const wasSkipped = skipReason !== null
+  const isExternal = entryPath.startsWith('..') || remoteEntryPattern.test(entry.value)
+  if (!wasSkipped && !isExternal) throw new BuildError(`${entry.value} does not exist`)
+  repository.reportGap({
+    file,
+    line: entry.location.line,
+    reason: skipReason ?? t`${entry.value} is not in this repository.`,
+    isOurLimitation: wasSkipped ? repository.isOutsideOrTooLarge(entryPath) : true,
+  })
+}

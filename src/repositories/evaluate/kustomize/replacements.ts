@@ -65,7 +65,7 @@ function replaceInTarget(list: ResourceList, target: TracedValue, value: TracedV
   const change = {
     change: (oldValue: TracedValue | undefined) => computeNewValue(oldValue, value, target),
     // With `create`, missing fields are added, and count as written on the target's line (`at`).
-    created: isTracedTrue(target, ['options', 'create']) ? target.location : null,
+    newFieldLocation: isTracedTrue(target, ['options', 'create']) ? target.location : null,
   }
   for (const [slot, resource] of selectedResources) {
     if (rejectSelectors.some(({ matches }) => matches(resource))) continue

@@ -1,0 +1,81 @@
+import { decodeBase64 } from '../../../core/text/go/encodings.ts'
+import { isEncryptedText, createEncryptedPlaceholder } from '../encrypted.ts'
+import { stripHashSuffix } from '../kustomize/references.ts'
+import { isKind, metadataNamePath } from '../repository.ts'
+import {
+  getTracedValue,
+  getTracedMap,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedMap,
+  type TracedScalar,
+  type TracedString,
+} from '../traced.ts'
+
+// Reads the data of ConfigMaps and Secrets. A SealedSecret or ExternalSecret counts as the Secret that its
+// controller creates from it.
+
+interface KindAndName {
+  readonly kind: string
+  readonly name: string
+}
+
+const dataFieldPaths = [['data'], ['stringData'], ['spec', 'encryptedData']]
+
+const isSealedSecret = (object: TracedMap): boolean => isKind(object, 'bitnami.com', 'SealedSecret')
+
+/** Checks whether an object stands for a Secret whose content comes from another system. */
+export const isExternalSecret = (object: TracedMap): boolean =>
+  isKind(object, 'external-secrets.io', 'ExternalSecret')
+
+/** Returns the kind and name of an object, or of the Secret that a controller creates from it. */
+export function getEffectiveKindAndName(object: TracedMap): KindAndName {
+  const name = getStringOrEmpty(object, metadataNamePath)
+  if (isExternalSecret(object)) {
+    return { kind: 'Secret', name: getTracedString(object, ['spec', 'target', 'name'])?.value ?? name }
+  }
+  return { kind: isSealedSecret(object) ? 'Secret' : getStringOrEmpty(object, ['kind']), name }
+}
+
+/** Describes a key for the user, as in `Secret db, key values.yaml`. */
+export function formatKeyReference({ kind, name }: KindAndName, key: string): string {
+  return `${kind} ${stripHashSuffix(name)}, key ${key}`
+}
+
+export function hasDataKeys(object: TracedMap): boolean {
+  return dataFieldPaths.some((fieldPath) => (getTracedMap(object, fieldPath)?.entries.size ?? 0) > 0)
+}
+
+/**
+ * Returns the text under a key of a ConfigMap or Secret, or null if there is none. An encrypted text becomes
+ * a placeholder.
+ */
+export function readTracedDataKey(object: TracedMap, key: string): TracedString | null {
+  const keyDescription = formatKeyReference(getEffectiveKindAndName(object), key)
+  const sealedText = isSealedSecret(object) ? getTracedString(object, ['spec', 'encryptedData', key]) : null
+  if (sealedText) return createEncryptedPlaceholder(keyDescription, sealedText.value, sealedText.location)
+  const content = readDecodedText(object, key)
+  if (!content || !isEncryptedText(content.value)) return content
+  return createEncryptedPlaceholder(keyDescription, content.value, content.location)
+}
+
+/** Reads a key of `stringData` or `data`. In a Secret, the latter is Base64, unless it is encrypted. */
+function readDecodedText(object: TracedMap, key: string): TracedString | null {
+  const stringDataEntry = getTracedValue(object, ['stringData', key])
+  const entry = stringDataEntry ?? getTracedValue(object, ['data', key])
+  if (entry?.kind !== 'scalar') return null
+  const text = String(entry.value ?? '')
+  const isBase64 =
+    getEffectiveKindAndName(object).kind === 'Secret' && !stringDataEntry && !isEncryptedText(text)
+  return isBase64 ? decodeEntry(entry, text) : { ...entry, value: text, locateLine: entry.locateLine }
+}
+
+/** Returns null if the text is not valid Base64. */
+function decodeEntry(entry: TracedScalar, base64Text: string): TracedString | null {
+  const value = decodeBase64(base64Text.replaceAll(/\s/g, ''))
+  if (value === null) return null
+  // The lines of wrapped Base64 are not those of the decoded text. Base64 on one line only has a `locateLine`
+  // if Kustomize has generated it, and then that points into the original file.
+  const isWrapped = base64Text.includes('\n')
+  return { ...entry, value, locateLine: isWrapped ? undefined : entry.locateLine }
+}
