@@ -3,45 +3,55 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { getEntryElementId } from '../../wizard/steps/field-index.ts'
-import type { FieldGroup } from '../../wizard/form/step.ts'
+import type { FieldGroup, FormRow } from '../../wizard/form/step.ts'
 import { getManualBackupAdvice } from '../../wizard/steps/persistence/backups.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
-import { HasLicenceTag } from './LicenceTag.tsx'
-import { FieldSetRows } from './Questions.tsx'
+import { HideLicenceTagsContext } from './LicenceTag.tsx'
+import { buildFormRowKey, FormRowFields } from './Questions.tsx'
 import styles from './StepPage.module.css'
 
 const messages = {
-  title: () => t`Manual backup`,
-  open: () => t`Show in the runbook`,
+  manualBackup: () => t`Manual backup`,
+  showInRunbook: () => t`Show in the runbook`,
 }
 
 /**
+ * The ID by which links find this section. The form puts such IDs into `data-path`, even if they are no
+ * paths.
+ */
+const sectionAnchor = 'backups'
+
+/**
  * The backup section of the form: the settings for scheduled backups, and a link to the manual backup in the
- * runbook. `HasLicenceTag` set to true hides the tags of the fields inside, which is done for sets of plain
- * fields (those with a `path`); multiple-choice questions keep theirs.
+ * runbook.
  */
 export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.Element {
-  const id = useId()
+  const titleId = useId()
+  const adviceId = `${titleId}-help`
   const advice = useWizard(({ config, view }) => getManualBackupAdvice(config, view))
   return (
-    <div data-path="backups">
+    <div data-path={sectionAnchor}>
       <Panel className={styles['panel']}>
-        {group.rows?.map((question) => (
-          <HasLicenceTag
-            key={question.entries.map(getEntryElementId).join(' ')}
-            value={question.entries.every((entry) => 'path' in entry)}
-          >
-            <FieldSetRows question={question} />
-          </HasLicenceTag>
+        {group.rows?.map((row) => (
+          <HideLicenceTagsContext key={buildFormRowKey(row)} value={shouldHideLicenceTags(row)}>
+            <FormRowFields row={row} />
+          </HideLicenceTagsContext>
         ))}
-        <LabelledRow title={messages.title()} titleId={id} note={advice} noteId={`${id}-help`}>
-          <Button aria-describedby={`${id} ${id}-help`} onClick={() => openRunbookChapter('back-up')}>
-            {messages.open()}
+        <LabelledRow title={messages.manualBackup()} titleId={titleId} note={advice} noteId={adviceId}>
+          <Button aria-describedby={`${titleId} ${adviceId}`} onClick={() => openRunbookChapter('back-up')}>
+            {messages.showInRunbook()}
           </Button>
         </LabelledRow>
       </Panel>
     </div>
   )
+}
+
+/** Only a row with a multiple-choice question shows the tag that says that a licence is needed. */
+function shouldHideLicenceTags({ entries }: FormRow): boolean {
+  return entries.every((entry) => {
+    const isPlainField = 'path' in entry
+    return isPlainField
+  })
 }

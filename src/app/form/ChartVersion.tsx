@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef } from 'react'
+import { useEffect, useId } from 'react'
 import {
   type Catalog,
   releaseCandidateMinors,
@@ -6,12 +6,11 @@ import {
   chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { waitForFormChunks } from '../base/loading/first-paint.ts'
-import { messages as packageMessages, useOfferedCharts } from '../base/loading/offered-charts.ts'
+import { useOfferedCharts } from '../base/loading/offered-charts.ts'
 import { dispatchAnswer, dispatchEdit, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import {
@@ -22,131 +21,137 @@ import {
 import { FindingCards } from './FieldFindings.tsx'
 import type { RunningReleaseState, Config } from '../../core/config.ts'
 
-// The form rows that select the vCluster version, or open the user's own chart package.
+// The form rows that select the vCluster version to install and, if a release already runs, state its
+// version.
 
 const messages = {
-  chart: () => t`vCluster version`,
-  chartPackage: () => t`Chart package`,
-  runs: () => t`Running version`,
-  runsHelp: () => t`"helm list" shows it.`,
-  advised: (minor: string) => t`Version ${minor} is recommended.`,
-  candidate: (version: string) => t`${version}, release candidate`,
+  versionToInstall: () => t`vCluster version`,
+  runningVersion: () => t`Running version`,
+  runningVersionHelp: () => t`"helm list" shows it.`,
+  recommendedVersion: (minor: string) => t`Version ${minor} is recommended.`,
+  releaseCandidate: (version: string) => t`${version}, release candidate`,
 }
 
-/** Opens a chart package, whose version is then in the list. */
-export function OpenChart(): React.JSX.Element {
-  const input = useRef<HTMLInputElement>(null)
+/**
+ * The ID of the question that selects the chart. Its answer is a minor version, such as `0.30`, or the ID of
+ * a chart package.
+ */
+const chartQuestionId = 'chart'
+
+/** The step that has these rows also selects the Kubernetes distribution, and is named after that. */
+const stepId = 'distro'
+
+export function ChartVersion(): React.JSX.Element {
+  const runningRelease = useWizard((state) => state.config.cluster.previous)
   return (
-    <LabelledRow title={messages.chartPackage()}>
-      <Button variant="link" size="small" onClick={() => input.current?.click()}>
-        {packageMessages.choose()}
-      </Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".tgz,.gz"
-        hidden
-        aria-label={packageMessages.chooseLabel()}
-        onChange={({ target }) => {
-          const [file] = target.files ?? []
-          if (file)
-            void import('../base/loading/take-package.ts').then(({ openUserChart }) => openUserChart(file))
-          // Clear the input, so that choosing the same file again fires another event.
-          target.value = ''
-        }}
+    <>
+      {runningRelease && <RunningVersionRow runningRelease={runningRelease} />}
+      <VersionToInstallRow />
+    </>
+  )
+}
+
+/** Lets the user state the version of the running release, in case its file does not. */
+function RunningVersionRow({
+  runningRelease,
+}: {
+  readonly runningRelease: RunningReleaseState
+}): React.JSX.Element {
+  const selectId = useId()
+  const { chart: runningMinor, version: runningPatchVersion } = runningRelease
+  const options = chartMinorsNewestFirst.map((minor) => ({
+    value: minor,
+    label: minor === runningMinor ? (runningPatchVersion ?? minor) : minor,
+  }))
+  return (
+    <LabelledRow title={messages.runningVersion()} htmlFor={selectId} note={messages.runningVersionHelp()}>
+      <SelectInput
+        id={selectId}
+        options={options}
+        value={runningMinor}
+        onChange={({ target }) => setRunningMinor(runningRelease, target.value)}
       />
     </LabelledRow>
   )
 }
 
-/** Title of a minor version. The patch release is known only for the loaded version. */
-function formatVersionTitle(minor: string, loadedCatalog: Catalog, config: Config): string {
-  const version = minor === loadedCatalog.minor ? loadedCatalog.chartVersion : minor
-  if (releaseCandidateMinors.includes(minor)) return messages.candidate(version)
-  return [version, describeChartSupport(minor, config)].filter(Boolean).join(', ')
+/**
+ * Stores the minor version, forgets the patch version, and records that the version is no longer just
+ * assumed.
+ */
+function setRunningMinor(runningRelease: RunningReleaseState, minor: string): void {
+  const patch = { cluster: { previous: { ...runningRelease, chart: minor, version: undefined } } }
+  const confirmedFactIds = ['chart'] as const
+  dispatchEdit((config) => confirmFacts(config, confirmedFactIds, patch))
 }
 
-function VersionToInstall(): React.JSX.Element {
-  const id = useId()
-  const pendingChart = useQueuedAnswer('chart')
+function VersionToInstallRow(): React.JSX.Element {
+  const selectId = useId()
+  const findingsId = `${selectId}-findings`
+  const queuedChartId = useQueuedAnswer(chartQuestionId)
   const loadedCatalog = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)
-  const extraCharts = useOfferedCharts()
-  const recommendedChart = recommendChartMinor(config)
-  const newClusterAdvice = recommendedChart === config.chart ? '' : messages.advised(recommendedChart)
-  const findings = useDeepEqualSelector(({ view }) =>
+  const chartPackages = useOfferedCharts()
+  const endOfLifeFindings = useDeepEqualSelector(({ view }) =>
     view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
   )
-  // Loading the site's charts adds them to `extraCharts`.
   useEffect(() => {
-    void waitForFormChunks()
-      .then(() => import('../base/loading/packages.ts'))
-      .then(({ listSiteCharts }) => listSiteCharts())
+    void offerHostedChartPackages()
   }, [])
+
+  const packageOptions = chartPackages.map(({ id, title }) => ({ value: id, label: title }))
+  const builtInOptions = chartMinorsNewestFirst.map((minor) => ({
+    value: minor,
+    label: formatVersionLabel(minor, loadedCatalog, config),
+  }))
   return (
     <LabelledRow
       wide
-      title={messages.chart()}
-      htmlFor={id}
-      data-path="chart"
-      data-finding={findings[0]?.severity}
+      title={messages.versionToInstall()}
+      htmlFor={selectId}
+      data-path={chartQuestionId}
+      data-finding={endOfLifeFindings[0]?.severity}
       below={
         <>
-          <AlsoChangedSettingsNote controlId="chart" stepId="distro" />
-          <FindingCards id={`${id}-findings`} findings={findings} />
+          <AlsoChangedSettingsNote controlId={chartQuestionId} stepId={stepId} />
+          <FindingCards id={findingsId} findings={endOfLifeFindings} />
         </>
       }
-      note={config.cluster.previous ? describeUpgradeAdvice(config) : newClusterAdvice}
+      note={describeVersionAdvice(config)}
     >
       <SelectInput
-        id={id}
-        aria-describedby={`${id}-findings`}
-        aria-busy={pendingChart !== null}
-        options={[
-          ...extraCharts.map(({ id: value, title }) => ({ value, label: title })),
-          ...chartMinorsNewestFirst.map((minor) => ({
-            value: minor,
-            label: formatVersionTitle(minor, loadedCatalog, config),
-          })),
-        ]}
-        value={pendingChart ?? config.chart}
-        onChange={(event) => dispatchAnswer('chart', event.target.value)}
+        id={selectId}
+        aria-describedby={findingsId}
+        aria-busy={queuedChartId !== null}
+        options={[...packageOptions, ...builtInOptions]}
+        value={queuedChartId ?? config.chart}
+        onChange={({ target }) => dispatchAnswer(chartQuestionId, target.value)}
       />
     </LabelledRow>
   )
 }
 
-/** Lets the user state the running version, in case its file does not. */
-function RunningVersion({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
-  const id = useId()
-  return (
-    <LabelledRow title={messages.runs()} htmlFor={id} note={messages.runsHelp()}>
-      <SelectInput
-        id={id}
-        options={chartMinorsNewestFirst.map((minor) => ({
-          value: minor,
-          label: minor === previous.chart ? (previous.version ?? minor) : minor,
-        }))}
-        value={previous.chart}
-        onChange={({ target: { value: chart } }) =>
-          dispatchEdit((config) =>
-            confirmFacts(config, ['chart'], {
-              cluster: { previous: { ...previous, chart, version: undefined } },
-            }),
-          )
-        }
-      />
-    </LabelledRow>
-  )
+/** Adds the chart packages (.tgz) that are deployed together with this web page to the list of versions. */
+async function offerHostedChartPackages(): Promise<void> {
+  await waitForFormChunks()
+  const { listSiteCharts } = await import('../base/loading/packages.ts')
+  await listSiteCharts()
 }
 
-/** The vCluster version to install and, for a change, also the one that runs. */
-export function ChartVersion(): React.JSX.Element {
-  const previous = useWizard((state) => state.config.cluster.previous)
-  return (
-    <>
-      {previous && <RunningVersion previous={previous} />}
-      <VersionToInstall />
-    </>
-  )
+/**
+ * Labels a minor version with its support status. The patch version is known only for the chart that is
+ * loaded.
+ */
+function formatVersionLabel(minor: string, loadedCatalog: Catalog, config: Config): string {
+  const version = minor === loadedCatalog.minor ? loadedCatalog.chartVersion : minor
+  if (releaseCandidateMinors.includes(minor)) return messages.releaseCandidate(version)
+  return [version, describeChartSupport(minor, config)].filter(Boolean).join(', ')
+}
+
+/** Returns an empty text if a new virtual cluster already uses the recommended version. */
+function describeVersionAdvice(config: Config) {
+  const hasRunningRelease = Boolean(config.cluster.previous)
+  if (hasRunningRelease) return describeUpgradeAdvice(config)
+  const recommendedMinor = recommendChartMinor(config)
+  return recommendedMinor === config.chart ? '' : messages.recommendedVersion(recommendedMinor)
 }

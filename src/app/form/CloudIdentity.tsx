@@ -25,41 +25,74 @@ import styles from './CloudIdentity.module.css'
 const messages = {
   account: () => t`Service account`,
   accountHelp: () => t`In the virtual cluster, as NAMESPACE/NAME. Not part of the values.`,
-  invalid: () => t`Enter a namespace and a name in lowercase, such as shop/uploader.`,
-  unmapped: () => t`No namespace mapping fits, so this service account is not synced.`,
-  onHost: () => t`On the host cluster`,
+  invalidAccount: () => t`Enter a namespace and a name in lowercase, such as shop/uploader.`,
+  accountNotSynced: () => t`No namespace mapping fits, so this service account is not synced.`,
+  onHostCluster: () => t`On the host cluster`,
   inNamespace: (namespace: string) => t`In the namespace ${namespace}.`,
-  hostName: () => t`the name on the host cluster`,
-  method: () => t`Cloud binding`,
+  hostAccountName: () => t`the name on the host cluster`,
+  bindingMethod: () => t`Cloud binding`,
 }
 
 const fieldId = 'cloud-identity-account'
-const rules = buildValidationRules(
-  z.string().check(z.refine((text) => !text || parseServiceAccount(text), { error: messages.invalid })),
+const validationRules = buildValidationRules(
+  z
+    .string()
+    .check(z.refine((text) => !text || parseServiceAccount(text), { error: messages.invalidAccount })),
 )
 
-/** The choice survives a change of step, but is not stored in any file, link or draft. */
-const useChosenMethod = create(() => ({ method: '' }))
+/** The selected binding method survives a change of step, but is not stored in any file, link or draft. */
+const useSelectedMethod = create(() => ({ title: '' }))
 
-interface BindingProps {
-  /** The synced service account on the host cluster. */
-  readonly onHost: ServiceAccount
-  /** The original in the virtual cluster. */
-  readonly inside: ServiceAccount
+export default function CloudIdentity(): React.JSX.Element {
+  const { field, fieldState } = useController({
+    control: pageForm.control,
+    name: fieldId,
+    defaultValue: '',
+    rules: validationRules,
+  })
+  const typedText = field.value as string
+  const virtualAccount = parseServiceAccount(typedText)
+  const hostAccount = useDeepEqualSelector(
+    ({ config, view }) =>
+      virtualAccount && findHostServiceAccount(virtualAccount, view.effective, config.release),
+  )
+  const syncError = virtualAccount && !hostAccount ? messages.accountNotSynced() : null
+  // An error appears only after the user has left the field.
+  const error = fieldState.isTouched ? (fieldState.error?.message ?? syncError) : null
+  return (
+    <>
+      <LabelledText
+        id={fieldId}
+        title={messages.account()}
+        help={messages.accountHelp()}
+        placeholder="shop/uploader"
+        input={{ content: typedText, error, change: field.onChange, onBlur: field.onBlur }}
+      />
+      {virtualAccount && hostAccount && (
+        <BindingInstructions hostAccount={hostAccount} virtualAccount={virtualAccount} />
+      )}
+    </>
+  )
+}
+
+interface BindingInstructionsProps {
+  /** The copy that vCluster syncs to the host cluster. */
+  readonly hostAccount: ServiceAccount
+  readonly virtualAccount: ServiceAccount
 }
 
 /**
  * Shows how to bind the identity at the cloud provider. If the provider is unknown, all methods are offered.
  */
-function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
+function BindingInstructions({ hostAccount, virtualAccount }: BindingInstructionsProps): React.JSX.Element {
   const platform = useWizard(({ config }) => config.cluster.platform)
-  const chosenTitle = useChosenMethod(({ method }) => method)
-  const platformMethods = identityMethods.filter((candidate) => candidate.platform === platform)
-  const methods = platformMethods.length > 0 ? platformMethods : identityMethods
-  const method = methods.find(({ title }) => title === chosenTitle) ?? methods[0]
-  const steps = (
+  const selectedTitle = useSelectedMethod(({ title }) => title)
+  const platformMethods = identityMethods.filter((method) => method.platform === platform)
+  const offeredMethods = platformMethods.length > 0 ? platformMethods : identityMethods
+  const selectedMethod = offeredMethods.find(({ title }) => title === selectedTitle) ?? offeredMethods[0]
+  const instructions = (
     <div className={styles['steps']}>
-      {method?.steps(onHost, inside).map(({ instruction, textToCopy }) => (
+      {selectedMethod?.steps(hostAccount, virtualAccount).map(({ instruction, textToCopy }) => (
         <Fragment key={instruction}>
           <p>{instruction}</p>
           <CommandBlock text={textToCopy} />
@@ -69,52 +102,23 @@ function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
   )
   return (
     <>
-      <LabelledRow title={messages.onHost()} note={messages.inNamespace(onHost.namespace)}>
+      <LabelledRow title={messages.onHostCluster()} note={messages.inNamespace(hostAccount.namespace)}>
         <span className={styles['name']}>
-          <code>{onHost.name}</code>
-          <CopyButton getText={() => onHost.name} contentName={messages.hostName()} />
+          <code>{hostAccount.name}</code>
+          <CopyButton getText={() => hostAccount.name} contentName={messages.hostAccountName()} />
         </span>
       </LabelledRow>
-      <LabelledRow title={messages.method()} below={steps}>
-        {methods.length > 1 && (
+      <LabelledRow title={messages.bindingMethod()} below={instructions}>
+        {offeredMethods.length > 1 && (
           <SegmentedControl
             name="cloud-identity-method"
-            label={messages.method()}
-            options={methods.map(({ title }) => ({ value: title, label: title }))}
-            value={method?.title ?? null}
-            onChange={(title) => useChosenMethod.setState({ method: title })}
+            label={messages.bindingMethod()}
+            options={offeredMethods.map(({ title }) => ({ value: title, label: title }))}
+            value={selectedMethod?.title ?? null}
+            onChange={(title) => useSelectedMethod.setState({ title })}
           />
         )}
       </LabelledRow>
-    </>
-  )
-}
-
-export default function CloudIdentity(): React.JSX.Element {
-  const { field, fieldState } = useController({
-    control: pageForm.control,
-    name: fieldId,
-    defaultValue: '',
-    rules,
-  })
-  const text = field.value as string
-  const virtualAccount = parseServiceAccount(text)
-  const hostAccount = useDeepEqualSelector(
-    ({ config, view }) =>
-      virtualAccount && findHostServiceAccount(virtualAccount, view.effective, config.release),
-  )
-  const problem = fieldState.error?.message ?? (virtualAccount && !hostAccount ? messages.unmapped() : null)
-  const error = fieldState.isTouched ? problem : null
-  return (
-    <>
-      <LabelledText
-        id={fieldId}
-        title={messages.account()}
-        help={messages.accountHelp()}
-        placeholder="shop/uploader"
-        input={{ content: text, error, change: field.onChange, onBlur: field.onBlur }}
-      />
-      {virtualAccount && hostAccount && <Binding onHost={hostAccount} inside={virtualAccount} />}
     </>
   )
 }

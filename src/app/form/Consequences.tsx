@@ -8,92 +8,115 @@ import styles from './FieldFrame.module.css'
 import type { Edit } from '../../core/config.ts'
 import { runAfterNextFrame } from '../base/loading/scheduling.ts'
 
-// The note below a setting that is in use. It says what the setting needs from the host cluster, and which
-// RBAC permissions it adds. The permissions are found by rendering the chart again with the setting off.
+// The note below a setting that is switched on or has a value. It says what the setting needs from the host
+// cluster, and which RBAC permissions it adds. The permissions are found by rendering the chart again with
+// the setting off.
 
-const rolesKeyCache = new WeakMap<DerivedView, string>()
-
-/**
- * Returns a cache key that changes with the roles or any switch, but not with other input. Returns null while
- * the permissions cannot be computed.
- */
-function buildRolesKey({ config, view, areRulesLoaded }: WizardState): string | null {
-  // A chart from a package renders in a worker, and answers with earlier manifests until it is done.
-  if (!areRulesLoaded || isPackageId(config.chart) || view.manifests.length === 0) return null
-  let key = rolesKeyCache.get(view)
-  if (key === undefined) {
-    const switches = diffValues({}, view.minimalOverrides).filter(({ after }) => typeof after === 'boolean')
-    key = JSON.stringify([config.chart, switches, listHostPermissions(view.manifests)])
-    rolesKeyCache.set(view, key)
-  }
-  return key
+export interface HostRequirements {
+  /** An untranslated sentence that says what the host cluster must provide. */
+  readonly hostRequirementText?: string | undefined
+  /** The edits that turn the setting off. The list is empty if the setting cannot add permissions. */
+  readonly turnOffEdits: readonly Edit[]
 }
 
-/**
- * The sentences for the latest roles key, by the edits that turn a setting off. They survive a visit to
- * another step.
- */
-let sentenceCache = { key: '', sentences: new Map<string, string>() }
-
-async function computePermissionSentence(key: string, editsJson: string): Promise<string> {
-  if (sentenceCache.key !== key) sentenceCache = { key, sentences: new Map() }
-  const { sentences } = sentenceCache
-  const { config } = getWizardState()
-  const [{ describeAddedPermissions }, version] = await Promise.all([
-    import('./permissions-of.ts'),
-    loadAnyChart(config.chart),
-  ])
-  // Each setting is computed in its own task, so that the page stays responsive.
-  await new Promise<void>((resolve) => runAfterNextFrame(resolve))
-  if (version && sentenceCache.key === key && !sentences.has(editsJson))
-    sentences.set(
-      editsJson,
-      describeAddedPermissions(config, version, JSON.parse(editsJson) as readonly Edit[]),
-    )
-  return sentences.get(editsJson) ?? ''
+interface HostRequirementsNoteProps {
+  readonly id: string
+  readonly requirements: HostRequirements
 }
 
-/**
- * The permissions that a setting adds. The last sentence stays until the next one is computed, so that the
- * form does not jump.
- */
-function usePermissions(edits: readonly Edit[]): string {
-  const key = useWizard(buildRolesKey)
-  const editsJson = JSON.stringify(edits)
-  const [sentence, setSentence] = useState(() =>
-    sentenceCache.key === key ? (sentenceCache.sentences.get(editsJson) ?? '') : '',
-  )
-  // The effect depends on the edits as JSON, because their array may be new at each render.
-  useEffect(() => {
-    if (key === null || editsJson === '[]') return undefined
-    let isCurrent = true
-    computePermissionSentence(key, editsJson).then((text) => {
-      if (isCurrent) setSentence(text)
-    }, reportLoadFailure)
-    return () => {
-      isCurrent = false
-    }
-  }, [key, editsJson])
-  return key === null || edits.length === 0 ? '' : sentence
+/** Keeps the computed sentences about permissions, even while the user visits another step. */
+interface SentenceCache {
+  /** The result of `buildCacheKey` for which the sentences hold. */
+  readonly key: string
+  /** A setting is identified by the JSON text of the edits that turn it off. */
+  readonly sentencesByEditsJson: Map<string, string>
 }
 
-export interface SettingInUse {
-  /** The requirement for the host cluster, not translated yet. */
-  readonly needs?: string | undefined
-  /** Edits that switch the setting off; empty if it cannot add permissions. */
-  readonly off: readonly Edit[]
-}
+let sentenceCache: SentenceCache = { key: '', sentencesByEditsJson: new Map() }
 
-export function Consequences({
+/** Every note on the page needs the same key, so it is built only once for each view. */
+const cacheKeysByView = new WeakMap<DerivedView, string>()
+
+export function HostRequirementsNote({
   id,
-  needs,
-  off,
-}: SettingInUse & { readonly id: string }): React.JSX.Element | null {
-  const text = [needs && translate(needs), usePermissions(off)].filter(Boolean).join(' ')
+  requirements,
+}: HostRequirementsNoteProps): React.JSX.Element | null {
+  const { hostRequirementText, turnOffEdits } = requirements
+  const permissionSentence = usePermissionSentence(turnOffEdits)
+  const requirementSentence = hostRequirementText ? translate(hostRequirementText) : ''
+  const text = [requirementSentence, permissionSentence].filter(Boolean).join(' ')
   if (text === '') return null
   return (
     <p id={id} className={styles['consequences']}>
       {text}
     </p>
   )
+}
+
+/**
+ * Describes the permissions that a setting adds. The last sentence stays until the next one is computed, so
+ * that the form does not jump.
+ */
+function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
+  const cacheKey = useWizard(buildCacheKey)
+  // The effect depends on the edits as JSON, because their array may be new at each render.
+  const editsJson = JSON.stringify(turnOffEdits)
+  const hasEdits = turnOffEdits.length > 0
+  const [sentence, setSentence] = useState(() => readCachedSentence(cacheKey, editsJson))
+  useEffect(() => {
+    if (cacheKey === null || !hasEdits) return undefined
+    let isCancelled = false
+    computePermissionSentence(cacheKey, editsJson).then((newSentence) => {
+      if (!isCancelled) setSentence(newSentence)
+    }, reportLoadFailure)
+    return () => {
+      isCancelled = true
+    }
+  }, [cacheKey, editsJson, hasEdits])
+  return cacheKey === null || !hasEdits ? '' : sentence
+}
+
+/**
+ * Returns a text that changes when the sentences must be computed again, or null while they cannot be
+ * computed. It includes the boolean settings, because one of them may need the same permissions as another,
+ * which then no longer adds them.
+ */
+function buildCacheKey({ config, view, areRulesLoaded }: WizardState): string | null {
+  // A chart package (.tgz) renders in a worker, and answers with earlier manifests until it is done.
+  const isChartPackage = isPackageId(config.chart)
+  if (!areRulesLoaded || isChartPackage || view.manifests.length === 0) return null
+  const knownKey = cacheKeysByView.get(view)
+  if (knownKey !== undefined) return knownKey
+
+  // The difference from empty values lists each override with its path.
+  const flatOverrides = diffValues({}, view.minimalOverrides)
+  const booleanOverrides = flatOverrides.filter(({ after: value }) => typeof value === 'boolean')
+  const key = JSON.stringify([config.chart, booleanOverrides, listHostPermissions(view.manifests)])
+  cacheKeysByView.set(view, key)
+  return key
+}
+
+function readCachedSentence(cacheKey: string | null, editsJson: string): string {
+  if (sentenceCache.key !== cacheKey) return ''
+  return sentenceCache.sentencesByEditsJson.get(editsJson) ?? ''
+}
+
+async function computePermissionSentence(cacheKey: string, editsJson: string): Promise<string> {
+  if (sentenceCache.key !== cacheKey) sentenceCache = { key: cacheKey, sentencesByEditsJson: new Map() }
+  const { sentencesByEditsJson } = sentenceCache
+  const { config } = getWizardState()
+  const [{ describeAddedPermissions }, chart] = await Promise.all([
+    import('./permissions-of.ts'),
+    loadAnyChart(config.chart),
+  ])
+  // Each setting is computed in its own task, so that the page stays responsive.
+  await new Promise<void>((resolve) => runAfterNextFrame(resolve))
+
+  // While this function waited, a call for newer values may have replaced the cache.
+  const isOutdated = sentenceCache.key !== cacheKey
+  if (chart && !isOutdated && !sentencesByEditsJson.has(editsJson)) {
+    const turnOffEdits = JSON.parse(editsJson) as readonly Edit[]
+    sentencesByEditsJson.set(editsJson, describeAddedPermissions(config, chart, turnOffEdits))
+  }
+  return sentencesByEditsJson.get(editsJson) ?? ''
 }

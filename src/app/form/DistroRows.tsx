@@ -1,4 +1,4 @@
-import { type Catalog, findChartSetting } from '../../core/index.ts'
+import { type Catalog, type Finding, findChartSetting } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
 import { distributionQuestion, findOlderChartObstacle } from '../../wizard/steps/distro/distribution.ts'
@@ -7,92 +7,117 @@ import { FindingCard, buildFindingKey, FindingNote } from '../base/components/Fi
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
-import { useWizard } from '../base/state/store.ts'
+import { useWizard, type WizardState } from '../base/state/store.ts'
 import { useFieldFindings } from './FieldFindings.tsx'
-import { RadioRows } from './RadioRows.tsx'
+import { type RadioRow, RadioRows } from './RadioRows.tsx'
 
-// The choice of the Kubernetes distribution, such as k8s or k3s. Distributions that only older charts support
-// are listed too. Choosing one also changes the chart, in the same undo step. A distribution's `to` is the
-// last chart version that has it.
+// The question that selects the Kubernetes distribution ("distro" in the chart), such as k8s or k3s. Distros
+// that only older charts support are listed too. Selecting one also changes the chart, in the same undo step.
 
 const messages = {
-  upstream: () => t`Upstream Kubernetes, in every vCluster version.`,
-  upTo: (last: string) => t`Needs vCluster ${last} or older.`,
-  older: () => t`Older versions only`,
+  upstreamHelp: () => t`Upstream Kubernetes, in every vCluster version.`,
+  needsOlderChart: (chartMinor: string) => t`Needs vCluster ${chartMinor} or older.`,
+  olderChartsOnly: () => t`Older versions only`,
+  switchToUpstream: () => t`Use k8s`,
+  returnToChart: (chartMinor: string) => t`Back to ${chartMinor}`,
+}
+
+/** Says why the user cannot change to an older chart, for each result of `findOlderChartObstacle`. */
+const textsByObstacle = {
   downgrade: () => t`A running cluster cannot be downgraded.`,
   'no-host': () => t`Needs a host cluster.`,
-  toUpstream: () => t`Use k8s`,
-  back: (last: string) => t`Back to ${last}`,
 }
 
-const anchors = [distributionQuestion.questionId]
-
-/** Returns the last chart that has a distribution, if the current chart lacks it. */
-const findLastSupportingChart = (id: string | null, catalog: Catalog): string | undefined =>
-  distros.find(
-    (distro) => distro.id === id && findChartSetting(catalog, distro.settingsPath.split('.')) === null,
-  )?.lastChartMinor
-
-function chooseDistro(id: string): void {
-  setLastFocusedField(['controlPlane', 'distro', id, 'enabled'], distributionQuestion.questionId)
-  dispatchAnswer('distro', id)
-}
+const { questionId } = distributionQuestion
 
 export function DistroRows(): React.JSX.Element {
   const state = useWizard((wizardState) => wizardState)
-  const { config, catalog } = state
-  const chosenId = distributionQuestion.read(state)
-  const pendingId = useQueuedAnswer('distro')
-  const findings = useFieldFindings(anchors)
-  const lastChart = findLastSupportingChart(chosenId, catalog)
-  // If the current chart lacks the chosen distribution, offer k8s or a return to the last chart that has it.
-  const canGoBack = chosenId && lastChart && !findOlderChartObstacle(lastChart, config)
-  const fixes = canGoBack
-    ? [
-        { title: messages.toUpstream(), onClick: () => runKeepingFocus(() => chooseDistro('k8s')) },
-        {
-          title: messages.back(lastChart),
-          onClick: () => runKeepingFocus(() => dispatchAnswer('chart', lastChart)),
-        },
-      ]
-    : null
-  const rows = distros.map(({ id, lastChartMinor }) => {
-    if (lastChartMinor === undefined) return { id, title: id, help: messages.upstream() }
-    const obstacle =
-      id !== chosenId && findLastSupportingChart(id, catalog) !== undefined
-        ? findOlderChartObstacle(lastChartMinor, config)
-        : null
-    const versionNote = messages.upTo(lastChartMinor)
-    return {
-      id,
-      title: id,
-      section: messages.older(),
-      help: obstacle ? `${versionNote} ${messages[obstacle]()}` : versionNote,
-      isDisabled: obstacle !== null,
-    }
-  })
+  const appliedDistroId = distributionQuestion.read(state)
+  const queuedDistroId = useQueuedAnswer('distro')
+  const findings = useFieldFindings([questionId])
   return (
     <RadioRows
       label={translate(distributionQuestion.title)}
-      anchor={distributionQuestion.questionId}
-      rows={rows}
-      chosen={pendingId ?? chosenId}
-      onChoose={chooseDistro}
+      anchor={questionId}
+      rows={distros.map((distro) => buildDistroRow(distro, appliedDistroId, state))}
+      chosen={queuedDistroId ?? appliedDistroId}
+      onChoose={selectDistro}
     >
-      {findings.map((finding) =>
-        fixes && finding.rule === `distro-${chosenId}` ? (
-          <FindingNote
-            key={buildFindingKey(finding)}
-            severity={finding.severity}
-            title={finding.title}
-            message={finding.message}
-            fixes={fixes}
-          />
-        ) : (
-          <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
-        ),
-      )}
+      {findings.map((finding) => renderFinding(finding, appliedDistroId, state))}
       <AlsoChangedSettingsNote controlId="distro" stepId="distro" />
     </RadioRows>
+  )
+}
+
+function selectDistro(distroId: string): void {
+  setLastFocusedField(['controlPlane', 'distro', distroId, 'enabled'], questionId)
+  dispatchAnswer('distro', distroId)
+}
+
+/**
+ * A row is disabled if selecting it would need a change to an older chart, and that change is not possible.
+ */
+function buildDistroRow(
+  { id, lastChartMinor }: (typeof distros)[number],
+  appliedDistroId: string | null,
+  { config, catalog }: WizardState,
+): RadioRow {
+  const isInEveryChart = lastChartMinor === undefined
+  if (isInEveryChart) return { id, title: id, help: messages.upstreamHelp() }
+
+  const wouldChangeChart = id !== appliedDistroId && findNeededOlderChart(id, catalog) !== undefined
+  const obstacle = wouldChangeChart ? findOlderChartObstacle(lastChartMinor, config) : null
+  const versionHelp = messages.needsOlderChart(lastChartMinor)
+  return {
+    id,
+    title: id,
+    section: messages.olderChartsOnly(),
+    help: obstacle ? `${versionHelp} ${textsByObstacle[obstacle]()}` : versionHelp,
+    isDisabled: obstacle !== null,
+  }
+}
+
+/**
+ * Returns the last chart minor that has a distro. Returns undefined if the current chart has it, so that no
+ * older one is needed.
+ */
+function findNeededOlderChart(distroId: string | null, catalog: Catalog): string | undefined {
+  const distro = distros.find(({ id }) => id === distroId)
+  if (!distro) return undefined
+  const isInCurrentChart = findChartSetting(catalog, distro.settingsPath.split('.')) !== null
+  return isInCurrentChart ? undefined : distro.lastChartMinor
+}
+
+/**
+ * If the current chart lacks the applied distro, and a return to an older chart is possible, the finding
+ * about that distro offers two special fixes. Any other finding is shown as usual.
+ */
+function renderFinding(
+  finding: Finding,
+  appliedDistroId: string | null,
+  { config, catalog }: WizardState,
+): React.JSX.Element {
+  const key = buildFindingKey(finding)
+  const isAboutAppliedDistro = finding.rule === `distro-${appliedDistroId}`
+  const olderChartMinor = isAboutAppliedDistro ? findNeededOlderChart(appliedDistroId, catalog) : undefined
+  const canReturnToOlderChart =
+    olderChartMinor !== undefined && findOlderChartObstacle(olderChartMinor, config) === null
+  if (!canReturnToOlderChart) return <FindingCard key={key} finding={finding} isBrief />
+
+  const fixes = [
+    { title: messages.switchToUpstream(), onClick: () => runKeepingFocus(() => selectDistro('k8s')) },
+    {
+      title: messages.returnToChart(olderChartMinor),
+      onClick: () => runKeepingFocus(() => dispatchAnswer('chart', olderChartMinor)),
+    },
+  ]
+  return (
+    <FindingNote
+      key={key}
+      severity={finding.severity}
+      title={finding.title}
+      message={finding.message}
+      fixes={fixes}
+    />
   )
 }

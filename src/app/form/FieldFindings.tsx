@@ -1,22 +1,28 @@
 import { createContext, use } from 'react'
 import type { Finding } from '../../core/index.ts'
-import { translate } from '../../i18n/index.ts'
-import type { FieldEntry } from '../../wizard/form/step.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './FieldFindings.module.css'
-import { listFieldFindings } from './findings-at.ts'
+import { allSettingsViewId, listFieldFindings } from './findings-at.ts'
 
 // Shows findings (violated rules) next to the form fields that they are about. An "anchor" is the ID of a
 // field's row, usually the dotted path of its setting.
 
-/** Id of the current step, or `settings` under "All settings", where each field shows all of its findings. */
+/** Provides the ID of the current step, or that of the view "All settings". */
 export const StepContext = createContext('')
 
-/** Findings for some fields of the current step. */
+/**
+ * Whether the field is in the view "All settings", which lists every setting of the chart, instead of in a
+ * step.
+ */
+export function useIsAllSettingsView(): boolean {
+  return use(StepContext) === allSettingsViewId
+}
+
+/** Returns the findings to show at the fields with these anchors. */
 export function useFieldFindings(anchors: readonly string[]): readonly Finding[] {
-  const step = use(StepContext)
-  return useDeepEqualSelector((state) => listFieldFindings(state, anchors, step))
+  const stepId = use(StepContext)
+  return useDeepEqualSelector((state) => listFieldFindings(state, anchors, stepId))
 }
 
 interface FindingCardsProps {
@@ -26,7 +32,7 @@ interface FindingCardsProps {
 }
 
 export function FindingCards({ id, findings }: FindingCardsProps): React.JSX.Element | null {
-  const isBrief = use(StepContext) !== 'settings'
+  const isBrief = !useIsAllSettingsView()
   if (findings.length === 0) return null
   return (
     <div id={id} className={styles['findings']}>
@@ -46,11 +52,3 @@ interface FieldFindingsProps {
 export function FieldFindings({ id, anchors }: FieldFindingsProps): React.JSX.Element {
   return <FindingCards id={id} findings={useFieldFindings(anchors)} />
 }
-
-/** Translates the texts of a field. */
-export const translateEntry = (entry: FieldEntry): FieldEntry => ({
-  ...entry,
-  title: translate(entry.title),
-  help: translate(entry.help),
-  ...(entry.unit && { unit: translate(entry.unit) }),
-})

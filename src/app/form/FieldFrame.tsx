@@ -6,199 +6,290 @@ import { buildFieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
-import { type Path, findEnabledProFeature } from '../../core/index.ts'
+import { type Finding, type Path, type Tier, findEnabledProFeature } from '../../core/index.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { setLastFocusedField, useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
-import { Consequences, type SettingInUse } from './Consequences.tsx'
-import { FindingCards, StepContext, useFieldFindings } from './FieldFindings.tsx'
+import { type HostRequirements, HostRequirementsNote } from './Consequences.tsx'
+import { FindingCards, useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
-import { HasLicenceTag, LicenceTag, describeTier } from './LicenceTag.tsx'
-import { FieldLayoutContext } from './field-layout.ts'
+import { HideLicenceTagsContext, LicenceTag, describeTier } from './LicenceTag.tsx'
+import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 
-// The frame around every form control: its label, help, licence tag, error and findings. An "anchor" is the
-// ID of a field's row, usually the dotted path of its setting.
+// The frame around every form control: its label, help, licence tag, error and findings. It is either a row
+// of the form or a cell of a table.
 
-/** The value that an error suggests. */
-export interface SuggestedValue {
+/** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
+export interface SuggestedFix {
   readonly text: string
   readonly apply: () => void
 }
 
-interface FieldFrameProps {
-  /** Id of the control. */
+export interface FieldFrameProps {
+  /** The ID of the control. */
   readonly id: string
-  /** The field's own anchor, followed by those of the fields that it also writes. */
+  /**
+   * The IDs by which links and findings locate the field, usually dotted paths. Its own comes first, followed
+   * by those of other settings that it writes too.
+   */
   readonly anchors: readonly string[]
   readonly path: Path
   readonly title: string
   readonly help: string
   readonly error?: string | null
-  readonly correction?: SuggestedValue | undefined
-  /** The running value, if it differs. */
+  readonly suggestedFix?: SuggestedFix | undefined
+  /** The value in the running virtual cluster, if it differs. */
   readonly was: string | null
-  /** The control consists of several inputs, which refer to the title. */
-  readonly group?: boolean | undefined
-  readonly wide?: boolean | undefined
-  /** The control is a text area, which has no room in a table cell. */
-  readonly isBox?: boolean | undefined
-  /** Null unless the setting is in use. */
-  readonly inUse: SettingInUse | null
+  /** What the setting needs from the host cluster; null while it is off or unset. */
+  readonly inUse: HostRequirements | null
+  /** With several inputs, the label points to none of them. They refer to it instead. */
+  readonly hasSeveralInputs?: boolean | undefined
+  readonly isFullWidth?: boolean | undefined
+  /** A text area has no room in a table cell, so it goes below the table row. */
+  readonly isTextArea?: boolean | undefined
   /** Up to two icon buttons, shown while the field has the focus. */
-  readonly actions?: React.ReactNode
-  /** Called for F1. */
+  readonly actionButtons?: React.ReactNode
+  /** Called when the user presses F1. */
   readonly onHelp?: () => void
-  /** Shown above the findings. */
+  /** Shown between the error and the findings. */
   readonly below?: React.ReactNode
+  /** The control. */
   readonly children: React.ReactNode
+}
+
+interface LayoutProps {
+  readonly field: FieldFrameProps
+  /** The attributes and event handlers of the outermost element. */
+  readonly containerProps: ReturnType<typeof buildContainerProps>
+  readonly findings: readonly Finding[]
+  /** The tier of vCluster Platform that the setting needs, if any. */
+  readonly licenceTier: Tier | undefined
+  readonly hasFocus: boolean
+}
+
+export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
+  const { tableCell } = use(FieldLayoutContext)
+  const findings = useFieldFindings(field.anchors)
+  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(field.path, catalog.minor)?.tier)
+  const [isFocusInside, setFocusInside] = useState(false)
+  const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
+  // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
+  // The second condition ends that once another field gets the focus.
+  const hasFocus = isFocusInside && isLastFocusedField
+  const containerProps = buildContainerProps(field, findings, setFocusInside)
+  const layoutProps: LayoutProps = { field, containerProps, findings, licenceTier, hasFocus }
+  return tableCell ? <CellLayout {...layoutProps} cell={tableCell} /> : <RowLayout {...layoutProps} />
+}
+
+function buildContainerProps(
+  { path, anchors: [anchor], onHelp }: FieldFrameProps,
+  findings: readonly Finding[],
+  setFocusInside: (isFocusInside: boolean) => void,
+) {
+  // The output next to the form scrolls to the setting of the field that was focused last.
+  const recordAsLastFocused = (): void => setLastFocusedField(path, anchor)
+  const keepScrollPosition = holdPlaceHandlers.onInputCapture
+  return {
+    'data-path': anchor,
+    'data-finding': findings[0]?.severity,
+    onFocus: () => {
+      setFocusInside(true)
+      recordAsLastFocused()
+    },
+    onBlur: ({ currentTarget, relatedTarget }: React.FocusEvent) =>
+      setFocusInside(currentTarget.contains(relatedTarget)),
+    // Safari does not focus buttons on click.
+    onClickCapture: recordAsLastFocused,
+    onInputCapture: keepScrollPosition,
+    onKeyDown: (event: React.KeyboardEvent) => {
+      if (event.key !== 'F1' || !onHelp) return
+      event.preventDefault()
+      onHelp()
+    },
+  }
+}
+
+function RowLayout({
+  field,
+  containerProps,
+  findings,
+  licenceTier,
+  hasFocus,
+}: LayoutProps): React.JSX.Element {
+  const ids = buildFieldIds(field.id)
+  const { note: answerNote } = use(FieldLayoutContext)
+  const isAllSettingsView = useIsAllSettingsView()
+  const actionButtons = <ActionButtons>{field.actionButtons}</ActionButtons>
+  return (
+    <LabelledRow
+      {...containerProps}
+      title={field.title}
+      mark={licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
+      actions={hasFocus && !isAllSettingsView && actionButtons}
+      titleId={ids.title}
+      htmlFor={field.hasSeveralInputs ? undefined : field.id}
+      note={buildRowHelp(field, licenceTier, answerNote)}
+      noteId={ids.help}
+      wide={field.isFullWidth}
+      below={
+        <>
+          <FieldFeedback field={field} findings={findings} />
+          {isAllSettingsView && (
+            <div role="presentation" className={styles['line']}>
+              <code>
+                <bdi>{field.path.join('.')}</bdi>
+              </code>
+              {actionButtons}
+            </div>
+          )}
+        </>
+      }
+    >
+      {field.children}
+    </LabelledRow>
+  )
+}
+
+/**
+ * Extends the help text by the paid tier, a note on what the current answer leads to, and the running value.
+ */
+function buildRowHelp(
+  field: FieldFrameProps,
+  licenceTier: Tier | undefined,
+  answerNote: string | null,
+): string {
+  const sentences: (string | null)[] = [field.help]
+  // The tier is named only once for each feature, at its switch.
+  const isFeatureSwitch = field.path.at(-1) === 'enabled'
+  if (isFeatureSwitch && licenceTier && licenceTier !== 'free') sentences.push(describeTier(licenceTier))
+  const wouldRepeatHelp = answerNote === field.help
+  if (!wouldRepeatHelp) sentences.push(answerNote)
+  if (field.was) sentences.push(t`Before this change: ${field.was}.`)
+  return sentences.filter(Boolean).join(' ')
+}
+
+interface CellLayoutProps extends LayoutProps {
+  /** A cell of a table or, if it is inline, a place beside other fields. */
+  readonly cell: FieldCell
+}
+
+/**
+ * A cell has little room, so the error and the findings go into a full-width element below its row. So does a
+ * whole text area.
+ */
+function CellLayout(props: CellLayoutProps): React.JSX.Element {
+  const { findingsContainer: elementBelowRow, isInline } = props.cell
+  const shouldMoveBelowRow = Boolean(props.field.isTextArea) && !isInline
+  if (!shouldMoveBelowRow) return <CellContent {...props} isBelowRow={false} />
+  return (
+    <>
+      <small>{t`see below`}</small>
+      {elementBelowRow && createPortal(<CellContent {...props} isBelowRow />, elementBelowRow)}
+    </>
+  )
+}
+
+function CellContent(props: CellLayoutProps & { readonly isBelowRow: boolean }): React.JSX.Element {
+  const { field, containerProps, findings, licenceTier, hasFocus, cell, isBelowRow } = props
+  const { findingsContainer: elementBelowRow, helpLine: elementBelowTable, isInline } = cell
+  const ids = buildFieldIds(field.id)
+  const feedback = <FieldFeedback field={field} findings={findings} />
+  const helpWithButtons = (
+    <>
+      {field.help}
+      <ActionButtons>{field.actionButtons}</ActionButtons>
+    </>
+  )
+  return (
+    <div {...containerProps} className={styles['cell']}>
+      <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isInline || isBelowRow} />
+      {field.children}
+      {licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
+      {field.was && <small>{t`was ${field.was}`}</small>}
+      <span id={ids.help} hidden={!isInline || field.help === ''} className={styles['label']}>
+        {field.help}
+      </span>
+      {hasFocus && elementBelowTable && createPortal(helpWithButtons, elementBelowTable)}
+      {isBelowRow && <div className={styles['messages']}>{feedback}</div>}
+      {!isBelowRow && elementBelowRow && createPortal(feedback, elementBelowRow)}
+    </div>
+  )
+}
+
+interface CellLabelProps {
+  readonly field: FieldFrameProps
+  readonly rowTitle: string
+  readonly isVisible: boolean
+}
+
+/** A label that only screen readers get also names the row, as in `etcd, Replicas`. */
+function CellLabel({ field, rowTitle, isVisible }: CellLabelProps): React.JSX.Element {
+  const { id, title, hasSeveralInputs } = field
+  const needsRowTitle = !isVisible && !title.includes(rowTitle)
+  const label = (
+    <label
+      id={buildFieldIds(id).title}
+      htmlFor={hasSeveralInputs ? undefined : id}
+      className={styles['label']}
+    >
+      {needsRowTitle ? `${rowTitle}, ${title}` : title}
+    </label>
+  )
+  return isVisible ? label : <VisuallyHidden>{label}</VisuallyHidden>
+}
+
+/** What follows the control: its requirements for the host cluster, its error and its findings. */
+function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'findings'>): React.JSX.Element {
+  const { error, suggestedFix } = field
+  const ids = buildFieldIds(field.id)
+  const isAllSettingsView = useIsAllSettingsView()
+  const { tableCell } = use(FieldLayoutContext)
+  return (
+    <>
+      {field.inUse && !isAllSettingsView && (
+        <HostRequirementsNote id={ids.consequences} requirements={field.inUse} />
+      )}
+      {error && (
+        <div className={styles['problem']}>
+          <p id={ids.error} role="alert" className={styles['error']}>
+            <Icon name="error" size={14} />
+            <span>{tableCell ? `${field.title}: ${error}` : error}</span>
+          </p>
+          {suggestedFix && (
+            <Button size="small" onClick={() => runKeepingFocus(suggestedFix.apply)}>
+              {t`Use ${suggestedFix.text}`}
+            </Button>
+          )}
+        </div>
+      )}
+      {field.below}
+      <FindingCards id={ids.findings} findings={findings} />
+    </>
+  )
+}
+
+function FieldLicenceTag({ id, tier }: { readonly id: string; readonly tier: Tier }): React.JSX.Element {
+  const isHidden = use(HideLicenceTagsContext)
+  return (
+    <span id={id} hidden={isHidden}>
+      <LicenceTag isFree={tier === 'free'} />
+    </span>
+  )
+}
+
+function ActionButtons({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
+  return (
+    <span role="presentation" className={styles['actions']} onMouseDown={preventFocusLoss}>
+      {children}
+    </span>
+  )
 }
 
 /**
  * Safari does not focus buttons on click, so the field would lose the focus and the button would vanish under
  * the pointer.
  */
-const preventFocusLoss = (event: React.MouseEvent): void => event.preventDefault()
-
-/** Renders as a row, or, inside a table, as a cell whose errors and findings go below the table row. */
-export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
-  const { id, anchors, path, title, help, error, correction, was, group, wide, actions, children } = props
-  const ids = buildFieldIds(id)
-  // `cell` is null outside a table. `cell.below` and `cell.helpLine` are the elements that take the messages
-  // and the help.
-  const { tableCell, note } = use(FieldLayoutContext)
-  const isOnSettingsPage = use(StepContext) === 'settings'
-  const findings = useFieldFindings(anchors)
-  const tier = useWizard(({ catalog }) => findEnabledProFeature(path, catalog.minor)?.tier)
-  const hasOuterTag = use(HasLicenceTag)
-  const licence = tier && (
-    <span id={ids.licence} hidden={hasOuterTag}>
-      <LicenceTag isFree={tier === 'free'} />
-    </span>
-  )
-  // The tier is named once for each feature, at its switch.
-  const paidTier = tier && tier !== 'free' && path.at(-1) === 'enabled' && describeTier(tier)
-  // Track the focus, for the buttons and for the output that follows this field.
-  const [hasFocus, setFocus] = useState(false)
-  // A button that is removed while it has the focus causes no blur event.
-  const isInUse = useLastFocusedField(({ rowAnchor }) => rowAnchor === anchors[0]) && hasFocus
-  const markAsInUse = (): void => setLastFocusedField(path, anchors[0])
-  const frameProps = {
-    'data-path': anchors[0],
-    'data-finding': findings[0]?.severity,
-    onFocus: () => {
-      setFocus(true)
-      markAsInUse()
-    },
-    onBlur: ({ currentTarget, relatedTarget }: React.FocusEvent) =>
-      setFocus(currentTarget.contains(relatedTarget)),
-    // Safari does not focus buttons on click.
-    onClickCapture: markAsInUse,
-    onInputCapture: holdPlaceHandlers.onInputCapture,
-    onKeyDown: (event: React.KeyboardEvent) => {
-      if (event.key !== 'F1' || !props.onHelp) return
-      event.preventDefault()
-      props.onHelp()
-    },
-  }
-  // The parts that both layouts share.
-  const buttons = (
-    <span role="presentation" className={styles['actions']} onMouseDown={preventFocusLoss}>
-      {actions}
-    </span>
-  )
-  const below = (
-    <>
-      {props.inUse && !isOnSettingsPage && <Consequences id={ids.consequences} {...props.inUse} />}
-      {error && (
-        <div className={styles['problem']}>
-          <p id={ids.error} role="alert" className={styles['error']}>
-            <Icon name="error" size={14} />
-            <span>{tableCell ? `${title}: ${error}` : error}</span>
-          </p>
-          {correction && (
-            <Button size="small" onClick={() => runKeepingFocus(correction.apply)}>
-              {t`Use ${correction.text}`}
-            </Button>
-          )}
-        </div>
-      )}
-      {props.below}
-      <FindingCards id={ids.findings} findings={findings} />
-    </>
-  )
-  // The layout in a table cell.
-  if (tableCell) {
-    const isBelowRow = props.isBox && !tableCell.isInline
-    const label = (
-      <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
-        {tableCell.isInline || isBelowRow || title.includes(tableCell.rowTitle)
-          ? title
-          : `${tableCell.rowTitle}, ${title}`}
-      </label>
-    )
-    const field = (
-      <div {...frameProps} className={styles['cell']}>
-        {tableCell.isInline || isBelowRow ? label : <VisuallyHidden>{label}</VisuallyHidden>}
-        {children}
-        {licence}
-        {was && <small>{t`was ${was}`}</small>}
-        <span id={ids.help} hidden={!tableCell.isInline || help === ''} className={styles['label']}>
-          {help}
-        </span>
-        {isInUse &&
-          tableCell.helpLine &&
-          createPortal(
-            <>
-              {help}
-              {buttons}
-            </>,
-            tableCell.helpLine,
-          )}
-        {isBelowRow ? (
-          <div className={styles['messages']}>{below}</div>
-        ) : (
-          tableCell.findingsContainer && createPortal(below, tableCell.findingsContainer)
-        )}
-      </div>
-    )
-    if (!isBelowRow) return field
-    return (
-      <>
-        <small>{t`see below`}</small>
-        {tableCell.findingsContainer && createPortal(field, tableCell.findingsContainer)}
-      </>
-    )
-  }
-  // The layout as a row.
-  return (
-    <LabelledRow
-      {...frameProps}
-      title={title}
-      mark={licence}
-      actions={isInUse && !isOnSettingsPage && buttons}
-      titleId={ids.title}
-      htmlFor={group ? undefined : id}
-      note={[help, paidTier, note === help ? null : note, was && t`Before this change: ${was}.`]
-        .filter(Boolean)
-        .join(' ')}
-      noteId={ids.help}
-      wide={wide}
-      below={
-        <>
-          {below}
-          {isOnSettingsPage && (
-            <div role="presentation" className={styles['line']}>
-              <code>
-                <bdi>{path.join('.')}</bdi>
-              </code>
-              {buttons}
-            </div>
-          )}
-        </>
-      }
-    >
-      {children}
-    </LabelledRow>
-  )
+function preventFocusLoss(event: React.MouseEvent): void {
+  event.preventDefault()
 }

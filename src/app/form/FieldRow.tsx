@@ -5,79 +5,71 @@ import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { lookUpDottedSetting } from '../base/text/setting-facts.ts'
 import { useWizard } from '../base/state/store.ts'
-import { chooseFallbackBox, type ControlKind, chooseControlKind } from './control-kind.ts'
-import {
-  CheckField,
-  StepperField,
-  type ControlProps,
-  LinesField,
-  OptionField,
-  SwitchField,
-  TextField,
-} from './controls.tsx'
+import { chooseFallbackTextArea, type ControlKind, chooseControlKind } from './control-kind.ts'
+import { OptionField } from './OptionField.tsx'
+import { CheckboxListField, StepperField, type ControlProps, SwitchField } from './controls.tsx'
+import { SingleLineField } from './SingleLineField.tsx'
+import { MultilineField } from './TextAreaField.tsx'
 import styles from './FieldRow.module.css'
 import { RowsField } from './RowsField.tsx'
-import { useFallbackBox } from './use-box.ts'
+import { useTextAreaAfterTyping } from './use-box.ts'
 
-// Chooses the control for a setting, such as a switch or a text field, from its type in the chart's schema
-// (`facts`). A value that is too complex for that control gets a text area instead.
+// Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
+// schema. A value that is too complex for that control gets a text area instead.
 
-/** Loads the YAML parser, which the first step does not need. */
+/** This control is loaded on demand, because it needs the YAML parser, which the first step does not. */
 const YamlField = lazy(() => import('./YamlField.tsx'))
 
 const controlsByKind: Readonly<Record<ControlKind, React.ComponentType<ControlProps>>> = {
   switch: SwitchField,
   options: OptionField,
-  text: TextField,
+  text: SingleLineField,
   stepper: StepperField,
-  lines: LinesField,
-  checks: CheckField,
+  multiline: MultilineField,
+  checkboxes: CheckboxListField,
   rows: RowsField,
   yaml: YamlField,
 }
 
 export interface FieldRowProps {
+  /** How the form presents the setting, such as its title, help text and example. */
   readonly entry: FieldEntry
-  /** Needed for paths whose keys contain dots, which a dotted path cannot express. */
+  /**
+   * What the chart says about the setting, such as its type and default. It is looked up by `entry.path`, so
+   * it must be passed only if a key of the path contains dots.
+   */
   readonly facts?: ChartSetting
 }
 
 /** Renders nothing if the selected chart lacks the setting. */
-export const FieldRow = memo(function FieldRow({
-  entry,
-  facts: providedFacts,
-}: FieldRowProps): React.JSX.Element | null {
+export const FieldRow = memo(function FieldRow(props: FieldRowProps): React.JSX.Element | null {
+  const { entry } = props
   const catalog = useWizard((state) => state.catalog)
-  const schemaFacts = providedFacts ?? lookUpDottedSetting(catalog, entry.path)
+  const schemaSetting = props.facts ?? lookUpDottedSetting(catalog, entry.path)
   // Inside a free-form map, the schema has no types, so only the example tells a list from text.
-  const isList = schemaFacts?.type === 'any' && entry.example?.startsWith('- ')
-  const facts = useMemo(
-    (): ChartSetting | null => (isList ? { ...schemaFacts, type: 'array' } : schemaFacts),
-    [isList, schemaFacts],
+  const isUntypedList = schemaSetting?.type === 'any' && entry.example?.startsWith('- ')
+  const setting = useMemo(
+    (): ChartSetting | null => (isUntypedList ? { ...schemaSetting, type: 'array' } : schemaSetting),
+    [isUntypedList, schemaSetting],
   )
-  return facts && <Row key={getEntryElementId(entry)} entry={entry} facts={facts} />
+  if (!setting) return null
+  return <FieldControl key={getEntryElementId(entry)} entry={entry} setting={setting} />
 })
 
-function Row({
-  entry,
-  facts,
-}: {
-  readonly entry: FieldEntry
-  readonly facts: ChartSetting
-}): React.JSX.Element {
-  const id = useId()
-  const defaultKind = chooseControlKind(facts, entry)
-  // A field with a lens edits only a part of the value, and always keeps its control. `minimal` has the
-  // user's values.
-  const neededBox = useWizard(({ view }) =>
-    entry.lens ? null : chooseFallbackBox(defaultKind, facts, getAtPath(view.minimalOverrides, facts.path)),
-  )
-  const kind = useFallbackBox(neededBox, id) ?? defaultKind
-  const ids = useMemo(() => buildFieldIds(id), [id])
-  const Control = controlsByKind[kind]
+function FieldControl({ entry, setting }: Omit<ControlProps, 'ids'>): React.JSX.Element {
+  const controlId = useId()
+  const usualKind = chooseControlKind(setting, entry)
+  const neededTextArea = useWizard(({ view }) => {
+    const editsOnlyPartOfValue = Boolean(entry.lens)
+    if (editsOnlyPartOfValue) return null
+    return chooseFallbackTextArea(usualKind, setting, getAtPath(view.minimalOverrides, setting.path))
+  })
+  const shownKind = useTextAreaAfterTyping(neededTextArea, controlId) ?? usualKind
+  const ids = useMemo(() => buildFieldIds(controlId), [controlId])
+  const Control = controlsByKind[shownKind]
   return (
     <Suspense fallback={<div className={styles['loading']} aria-busy="true" />}>
-      <Control key={kind} entry={entry} facts={facts} ids={ids} />
+      <Control key={shownKind} entry={entry} setting={setting} ids={ids} />
     </Suspense>
   )
 }

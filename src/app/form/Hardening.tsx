@@ -16,57 +16,64 @@ import { openField } from '../base/routing/open-field.ts'
 const messages = {
   title: () => t`Harden shared nodes`,
   help: () => t`Sets the limits below, and stops syncing what bypasses them.`,
-  boundary: () =>
+  sharedKernelWarning: () =>
     t`Pods on shared nodes still share a kernel. Give untrusted tenants <nodes>private nodes</nodes>, or at least a <sandbox>sandboxed runtime</sandbox>.`,
-  guide: () =>
+  differenceFromGuide: () =>
     t`Unlike vCluster’s hardening guide, this adds no admission control and does not turn off real nodes.`,
-  apply: () => t`Turn on all`,
-  takeBack: () => t`Turn off again`,
+  turnOn: () => t`Turn on all`,
+  turnOff: () => t`Turn off again`,
 }
 
-const controlId = 'hardening'
+const questionId = 'hardening'
 
-const createFieldLink = (path: string) => (words: string) => (
-  <Button variant="link" onClick={() => openField(path.split('.'))}>
-    {words}
-  </Button>
-)
-const marks = {
-  nodes: createFieldLink('privateNodes.enabled'),
-  sandbox: createFieldLink('sync.toHost.pods.runtimeClassName'),
+/** Renders the tags `<nodes>` and `<sandbox>` of the warning as links to the fields of those settings. */
+const linkRenderersByTag = {
+  nodes: (text: string) => renderFieldLink('privateNodes.enabled', text),
+  sandbox: (text: string) => renderFieldLink('sync.toHost.pods.runtimeClassName', text),
 }
 
 export function Hardening(): React.JSX.Element {
-  const id = useId()
-  const isApplied = useWizard(({ config, view }) => isHardened(config, view))
+  const titleId = useId()
+  const helpId = `${titleId}-help`
+  const isOn = useWizard(({ config, view }) => isHardened(config, view))
   return (
     <Panel>
       <LabelledRow
         title={messages.title()}
-        titleId={id}
+        titleId={titleId}
         note={messages.help()}
-        noteId={`${id}-help`}
+        noteId={helpId}
         below={
           <>
             <p className={styles['remark']}>
-              <RichText text={messages.boundary()} marks={marks} /> {messages.guide()}
+              <RichText text={messages.sharedKernelWarning()} marks={linkRenderersByTag} />{' '}
+              {messages.differenceFromGuide()}
             </p>
-            <AlsoChangedSettingsNote controlId={controlId} stepId="isolation" />
+            <AlsoChangedSettingsNote controlId={questionId} stepId="isolation" />
           </>
         }
       >
-        {/* The size of the quota depends on the rendered pods. */}
         <Button
-          aria-describedby={`${id} ${id}-help`}
-          onClick={() =>
-            void waitForState(({ areRulesLoaded }) => areRulesLoaded).then(() =>
-              dispatchAnswer(controlId, isApplied ? 'off' : 'on'),
-            )
-          }
+          aria-describedby={`${titleId} ${helpId}`}
+          onClick={() => void setHardening(isOn ? 'off' : 'on')}
         >
-          {isApplied ? messages.takeBack() : messages.apply()}
+          {isOn ? messages.turnOff() : messages.turnOn()}
         </Button>
       </LabelledRow>
     </Panel>
+  )
+}
+
+async function setHardening(answer: 'on' | 'off'): Promise<void> {
+  // The size of the resource quota depends on the rendered pods, so wait until the page can render the chart.
+  await waitForState(({ areRulesLoaded }) => areRulesLoaded)
+  dispatchAnswer(questionId, answer)
+}
+
+function renderFieldLink(dottedPath: string, text: string): React.JSX.Element {
+  return (
+    <Button variant="link" onClick={() => openField(dottedPath.split('.'))}>
+      {text}
+    </Button>
   )
 }

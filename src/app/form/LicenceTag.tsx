@@ -8,24 +8,24 @@ import { useTagTooltip } from './use-tip.ts'
 
 // The tag that marks features which need a licence from vCluster Platform.
 
-/** True if the collapsible section around a field already shows the tag. */
-export const HasLicenceTag = createContext(false)
+/** Hides the tags of the fields inside it, for example because the section around them already shows one. */
+export const HideLicenceTagsContext = createContext(false)
 
-/** The tier that a feature needs, for its help. */
+/** Returns a sentence for the help text of a feature, which names the tier that it needs. */
 export const describeTier = (tier: Tier): string => t`Platform tier: ${tierNames[tier]} or higher.`
 
 /** The tag, with a tooltip that explains vCluster Platform. */
 export function LicenceTag({ isFree }: { readonly isFree: boolean }): React.JSX.Element {
-  const { box: tagBounds, props } = useTagTooltip()
+  const { tooltipPosition, tagProps } = useTagTooltip()
   return (
-    <span {...props}>
+    <span {...tagProps}>
       <Tag tone="pro">{isFree ? t`Platform, free` : t`Platform, paid`}</Tag>
-      {tagBounds &&
+      {tooltipPosition &&
         createPortal(
           <p
             role="tooltip"
             className={styles['tip']}
-            style={{ '--x': `${tagBounds.left}px`, top: tagBounds.top } as React.CSSProperties}
+            style={{ '--x': `${tooltipPosition.left}px`, top: tooltipPosition.top } as React.CSSProperties}
           >
             {isFree
               ? t`Needs a licence from vCluster Platform, the vendor’s management server. The free tier is enough.`

@@ -14,67 +14,77 @@ import {
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
-import styles from './AccessMethods.module.css'
+import accessStepStyles from './AccessMethods.module.css'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
-// Lets the user choose between a public and an internal load balancer. The choice is written as Service
-// annotations, so it is offered only for clouds whose annotations are known.
+// Lets the user choose between a public and an internal load balancer (its "scheme"). The answer is written
+// as Service annotations, so the question is asked only on platforms, such as EKS, whose annotations are
+// known.
 
 const messages = {
   title: () => t`Load balancer type`,
-  options: () => [
-    { value: 'public', label: t`Public` },
-    { value: 'internal', label: t`Internal` },
-  ],
+  publicLabel: () => t`Public`,
+  internalLabel: () => t`Internal`,
+  selectPlatformFirst: () => t`For an internal load balancer, choose EKS, GKE or AKS on Start.`,
+  annotatedForOtherPlatform: (otherPlatform: string, selectedPlatform: string) =>
+    t`The annotations are for ${otherPlatform} and have no effect on ${selectedPlatform}. Choose Internal to replace them.`,
+}
+
+const helpByScheme = {
   public: () => t`Reachable from the internet, unless you set source ranges.`,
   internal: () => t`Reachable only from the private network of the host cluster.`,
   undecided: () => t`Choose one: on EKS, the default depends on the load balancer controller.`,
-  noPlatform: () => t`For an internal load balancer, choose EKS, GKE or AKS on Start.`,
-  foreign: (annotatedCloud: string, chosenCloud: string) =>
-    t`The annotations are for ${annotatedCloud} and have no effect on ${chosenCloud}. Choose Internal to replace them.`,
-}
-
-const findPlatformTitle = (platform: Platform): string =>
-  platforms.find(({ id }) => id === platform)?.title ?? platform
-
-function chooseScheme(value: string): void {
-  setLastFocusedField(serviceAnnotationsPath)
-  dispatchAnswer(schemeQuestionEntry, value)
 }
 
 export function LoadBalancerScheme(): React.JSX.Element | null {
-  const id = useId()
-  const ids = buildFieldIds(id)
+  const radioGroupName = useId()
+  const ids = buildFieldIds(radioGroupName)
   const platform = useWizard(({ config }) => config.cluster.platform)
-  const scheme = useWizard(({ view }) => readEffectiveScheme(view.effective, platform))
-  const pendingScheme = useQueuedAnswer(schemeQuestionEntry)
-  // Set if the annotations make an internal load balancer on another cloud than the chosen one.
-  const annotatedPlatform = useWizard(({ view }) => findOtherInternalPlatform(view.effective, platform))
-  if (platform === null)
-    return annotatedPlatform ? null : <LabelledRow title={messages.title()} note={messages.noPlatform()} />
+  const appliedScheme = useWizard(({ view }) => readEffectiveScheme(view.effective, platform))
+  const queuedScheme = useQueuedAnswer(schemeQuestionEntry)
+  // This is set if the annotations ask for an internal load balancer, but on another platform than the
+  // selected one.
+  const otherPlatform = useWizard(({ view }) => findOtherInternalPlatform(view.effective, platform))
+  if (platform === null) {
+    // A user who has already annotated the Service needs no hint on how to get an internal load balancer.
+    if (otherPlatform) return null
+    return <LabelledRow title={messages.title()} note={messages.selectPlatformFirst()} />
+  }
   if (!hasSchemeAnnotations(platform)) return null
+
+  const otherPlatformError = otherPlatform && (
+    <p id={ids.help} className={accessStepStyles['error']}>
+      {messages.annotatedForOtherPlatform(findPlatformTitle(otherPlatform), findPlatformTitle(platform))}
+    </p>
+  )
   return (
     <LabelledRow
       title={messages.title()}
       titleId={ids.title}
-      note={annotatedPlatform ? undefined : messages[scheme ?? 'undecided']()}
+      note={otherPlatform ? undefined : helpByScheme[appliedScheme ?? 'undecided']()}
       noteId={ids.help}
-      below={
-        annotatedPlatform && (
-          <p id={ids.help} className={styles['error']}>
-            {messages.foreign(findPlatformTitle(annotatedPlatform), findPlatformTitle(platform))}
-          </p>
-        )
-      }
+      below={otherPlatformError}
     >
       <SegmentedControl
-        name={id}
+        name={radioGroupName}
         labelledBy={ids.title}
         describedBy={ids.help}
-        options={messages.options()}
-        value={pendingScheme ?? scheme}
-        onChange={chooseScheme}
+        options={[
+          { value: 'public', label: messages.publicLabel() },
+          { value: 'internal', label: messages.internalLabel() },
+        ]}
+        value={queuedScheme ?? appliedScheme}
+        onChange={selectScheme}
       />
     </LabelledRow>
   )
+}
+
+function findPlatformTitle(platform: Platform): string {
+  return platforms.find(({ id }) => id === platform)?.title ?? platform
+}
+
+function selectScheme(scheme: string): void {
+  setLastFocusedField(serviceAnnotationsPath)
+  dispatchAnswer(schemeQuestionEntry, scheme)
 }

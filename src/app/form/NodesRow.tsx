@@ -6,87 +6,134 @@ import {
   type Shortage,
   setNodeCount,
 } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { useDeepEqualSelector } from '../base/state/store.ts'
-import { nodeMessages as messages } from './messages.ts'
+import { useDeepEqualSelector, type WizardState } from '../base/state/store.ts'
+import {
+  describeShortageRisk,
+  describeMissingNodes,
+  describeWaitingPods,
+} from '../base/text/shortage-words.ts'
 import styles from './NodesRow.module.css'
 
-// The row "Available nodes". If the host has too few nodes for the replicas (a "shortage"), it asks whether
-// the user will add nodes or start with fewer.
+// The row "Available nodes". If the host cluster has too few nodes for the replicas (a "shortage"), it asks
+// whether the user will add nodes or start with fewer, and then shows that decision.
 
-const resetNodeCount = (nodeCount: number | null): void =>
-  dispatchEdit((config) => setNodeCount(config, nodeCount))
+const messages = {
+  title: () => t`Available nodes`,
+  editHostCluster: () => t`Host cluster…`,
+  installWouldAddNodes: (count: number) =>
+    count === 1 ? t`Install then has a step that adds it.` : t`Install then has a step that adds them.`,
+  addNodesButton: (count: number) => (count === 1 ? t`I will add it` : t`I will add them`),
+  startWithFewerButton: (nodeCount: number) => t`Start with ${nodeCount}`,
+  decidedToStartWithFewer: (shortage: Shortage) =>
+    t`Accepted: ${describeWaitingPods(shortage.pods.length)}. ${describeShortageRisk(shortage)}`,
+  decidedToAddNodes: (count: number) =>
+    count === 1
+      ? t`A step of Install adds the missing node.`
+      : t`A step of Install adds the ${count} missing nodes.`,
+  undoDecision: () => t`Take back`,
+}
 
-/** The row stays on the page once it has been shown, so that an answer does not move the form. */
+/** A shortage that more nodes would end. */
+interface SolvableShortage {
+  readonly shortage: Shortage
+  readonly neededNodeCount: number
+}
+
+interface NodeSituation {
+  readonly solvableShortage: SolvableShortage | null
+  /** The node counts before and after the user adds nodes; null unless they have decided to. */
+  readonly plannedGrowth: ReturnType<typeof readPlannedNodeGrowth>
+  /** The number of nodes that the user has entered for the host cluster, if any. */
+  readonly statedNodeCount: number | null
+}
+
 export function NodesRow(): React.JSX.Element | null {
-  // `needed` is null if no number of nodes would be enough.
-  const shortage = useDeepEqualSelector(({ view }) =>
-    view.nodeShortage?.needed == null ? null : view.nodeShortage,
-  )
-  // Set if the user said that they will add nodes. `from` is the number before that.
+  const solvableShortage = useDeepEqualSelector(findSolvableShortage)
   const plannedGrowth = useDeepEqualSelector(({ config }) => readPlannedNodeGrowth(config))
-  const statedNodes = useDeepEqualSelector(({ config }) => config.cluster.nodes)
-  const isAsked = shortage !== null || plannedGrowth !== null
-  const [isShown, setShown] = useState(isAsked)
-  if (isAsked && !isShown) setShown(true)
+  const statedNodeCount = useDeepEqualSelector(({ config }) => config.cluster.nodes)
+  const hasShortageOrPlan = solvableShortage !== null || plannedGrowth !== null
+  // The row stays on the page once it has been shown, so that a decision does not move the form.
+  const [isShown, setShown] = useState(hasShortageOrPlan)
+  if (hasShortageOrPlan && !isShown) setShown(true)
   if (!isShown) return null
-  const nodes = shortage?.nodes ?? statedNodes
-  function renderShortage(): React.ReactNode {
-    if (!shortage)
-      return (
-        plannedGrowth && (
-          <ShortageDecision
-            text={messages.joining(plannedGrowth)}
-            onUndo={() => resetNodeCount(plannedGrowth.from)}
-          />
-        )
-      )
-    if (shortage.isAccepted)
-      return (
-        <ShortageDecision text={messages.accepted(shortage)} onUndo={() => resetNodeCount(statedNodes)} />
-      )
-    return <ShortageQuestion shortage={shortage} />
-  }
+
+  const availableNodeCount = solvableShortage?.shortage.nodes ?? statedNodeCount
+  const questionOrDecision = renderQuestionOrDecision({ solvableShortage, plannedGrowth, statedNodeCount })
   return (
     <Panel className={styles['panel']}>
-      <LabelledRow title={messages.title()} below={renderShortage()}>
-        {nodes}
+      <LabelledRow title={messages.title()} below={questionOrDecision}>
+        {availableNodeCount}
         <Button size="small" onClick={() => openDialog({ name: 'host' })}>
-          {messages.change()}
+          {messages.editHostCluster()}
         </Button>
       </LabelledRow>
     </Panel>
   )
 }
 
-/** The two fixes: more nodes, or fewer pods for now. */
-function ShortageQuestion({ shortage }: { readonly shortage: Shortage }): React.JSX.Element {
-  const { nodes, needed, starts: canStartWithFewer } = shortage
-  const nodeCount = needed ?? nodes
+function findSolvableShortage({ view }: WizardState): SolvableShortage | null {
+  const shortage = view.nodeShortage
+  if (!shortage) return null
+  const neededNodeCount = shortage.needed
+  // The count is null if no number of nodes would be enough.
+  return neededNodeCount === null ? null : { shortage, neededNodeCount }
+}
+
+function renderQuestionOrDecision({
+  solvableShortage,
+  plannedGrowth,
+  statedNodeCount,
+}: NodeSituation): React.ReactNode {
+  if (solvableShortage) {
+    const { shortage } = solvableShortage
+    if (!shortage.isAccepted) return <ShortageQuestion {...solvableShortage} />
+    return (
+      <ShortageDecision
+        text={messages.decidedToStartWithFewer(shortage)}
+        nodeCountAfterUndo={statedNodeCount}
+      />
+    )
+  }
+  if (plannedGrowth) {
+    const addedNodeCount = plannedGrowth.to - plannedGrowth.from
+    return (
+      <ShortageDecision
+        text={messages.decidedToAddNodes(addedNodeCount)}
+        nodeCountAfterUndo={plannedGrowth.from}
+      />
+    )
+  }
+  return null
+}
+
+/** Offers to add nodes or, if the API starts without the waiting pods, to start with fewer nodes. */
+function ShortageQuestion({ shortage, neededNodeCount }: SolvableShortage): React.JSX.Element {
+  const { nodes: availableNodeCount, starts: canStartWithFewer } = shortage
+  const missingNodeCount = neededNodeCount - availableNodeCount
+  const decideToAddNodes = (): void =>
+    dispatchEdit((config) => planToAddNodes(config, availableNodeCount, neededNodeCount))
+  const decideToStartWithFewer = (): void =>
+    dispatchEdit((config) => acceptNodeShortage(config, availableNodeCount, neededNodeCount))
   return (
     <div className={styles['below']}>
       <Icon name="warning" />
       <output>
-        {messages.missing(shortage)} <small>{messages.addingStep(nodeCount - nodes)}</small>
+        {describeMissingNodes(shortage)} <small>{messages.installWouldAddNodes(missingNodeCount)}</small>
       </output>
       <span className={styles['ways']}>
-        <Button
-          size="small"
-          onClick={() => dispatchEdit((config) => planToAddNodes(config, nodes, nodeCount))}
-        >
-          {messages.willAdd(nodeCount - nodes)}
+        <Button size="small" onClick={decideToAddNodes}>
+          {messages.addNodesButton(missingNodeCount)}
         </Button>
         {canStartWithFewer && (
-          <Button
-            size="small"
-            onClick={() => dispatchEdit((config) => acceptNodeShortage(config, nodes, nodeCount))}
-          >
-            {messages.startWith(nodes)}
+          <Button size="small" onClick={decideToStartWithFewer}>
+            {messages.startWithFewerButton(availableNodeCount)}
           </Button>
         )}
       </span>
@@ -96,15 +143,20 @@ function ShortageQuestion({ shortage }: { readonly shortage: Shortage }): React.
 
 interface ShortageDecisionProps {
   readonly text: string
-  readonly onUndo: () => void
+  readonly nodeCountAfterUndo: number | null
 }
 
-const ShortageDecision = ({ text, onUndo }: ShortageDecisionProps): React.JSX.Element => (
-  <div className={styles['below']}>
-    <Icon name="shield" />
-    <output className={styles['settled']}>{text}</output>
-    <Button size="small" variant="quiet" onClick={onUndo}>
-      {messages.takeBack()}
-    </Button>
-  </div>
-)
+/** Shows what the user has decided, with a button to undo it. */
+function ShortageDecision({ text, nodeCountAfterUndo }: ShortageDecisionProps): React.JSX.Element {
+  // Setting the node count drops the decision, even if the count stays the same.
+  const undoDecision = (): void => dispatchEdit((config) => setNodeCount(config, nodeCountAfterUndo))
+  return (
+    <div className={styles['below']}>
+      <Icon name="shield" />
+      <output className={styles['settled']}>{text}</output>
+      <Button size="small" variant="quiet" onClick={undoDecision}>
+        {messages.undoDecision()}
+      </Button>
+    </div>
+  )
+}

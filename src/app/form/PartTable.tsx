@@ -8,78 +8,80 @@ import styles from './PartTable.module.css'
 import { isCellShown } from './shown.ts'
 import { FieldLayoutContext } from './field-layout.ts'
 
-// A table of form controls, with a row for each component (such as the control plane or etcd) and a column
-// for each setting.
+// A table of form fields, with a row for each component (such as the control plane or etcd) and a column for
+// each setting. The help text of the focused field is shown below the table.
 
-const isRowShown = (row: FormTableRow, { config, view }: WizardState): boolean =>
-  row.when?.(config, view) !== false
-
-interface PartTableProps {
+interface FormFieldTableProps {
   readonly caption: string
   readonly table: FormTable
 }
 
-/**
- * Components and columns that the configuration does not have are omitted. The help of the focused field is
- * shown in a line below the table.
- */
-export function PartTable({ caption, table }: PartTableProps): React.JSX.Element {
-  const visible = useDeepEqualSelector((state) => {
-    const rows = table.rows.filter((row) => isRowShown(row, state))
-    const columns = table.columns.filter(({ id }) => rows.some(({ cells }) => isCellShown(cells[id], state)))
-    return { rows: rows.map(({ id }) => id), columns }
-  })
-  const [helpLine, setHelpLine] = useState<HTMLElement | null>(null)
-  const columns = visible.columns.map(({ id, title, note }) => ({
+/** Rows and columns that do not apply to the current configuration are left out. */
+export function FormFieldTable({ caption, table }: FormFieldTableProps): React.JSX.Element {
+  const { shownRowIds, shownColumns } = useDeepEqualSelector((state) => findShownRowsAndColumns(table, state))
+  const [helpElement, setHelpElement] = useState<HTMLElement | null>(null)
+  const shownRows = table.rows.filter(({ id }) => shownRowIds.includes(id))
+  const columns = shownColumns.map(({ id, title, note }) => ({
     id,
     title: translate(title),
     note: note && translate(note),
   }))
+  const firstColumnTitle = translate(table.rowTitle)
   return (
     <>
-      <PartsTable caption={translate(caption)} part={translate(table.rowTitle)} columns={columns}>
-        {table.rows
-          .filter(({ id }) => visible.rows.includes(id))
-          .map((row) => (
-            <PartRow key={row.id} row={row} columns={columns} helpLine={helpLine} />
-          ))}
+      <PartsTable caption={translate(caption)} part={firstColumnTitle} columns={columns}>
+        {shownRows.map((row) => (
+          <FormFieldTableRow key={row.id} row={row} columns={columns} helpElement={helpElement} />
+        ))}
       </PartsTable>
-      <p ref={setHelpLine} className={styles['help']} />
+      <p ref={setHelpElement} className={styles['help']} />
     </>
   )
 }
 
-interface PartRowProps {
-  readonly row: FormTableRow
-  readonly columns: readonly PartsColumn[]
-  readonly helpLine: HTMLElement | null
+/** The selector copies its result through JSON. Rows contain functions, so only their IDs are returned. */
+function findShownRowsAndColumns(table: FormTable, state: WizardState) {
+  const shownRows = table.rows.filter((row) => row.when?.(state.config, state.view) ?? true)
+  const shownColumns = table.columns.filter(({ id }) =>
+    shownRows.some(({ cells }) => isCellShown(cells[id], state)),
+  )
+  return { shownRowIds: shownRows.map(({ id }) => id), shownColumns }
 }
 
-/** A component. Its fields put their errors and findings into the full-width row below. */
-function PartRow({ row, columns, helpLine }: PartRowProps): React.JSX.Element {
+interface FormFieldTableRowProps {
+  readonly row: FormTableRow
+  readonly columns: readonly PartsColumn[]
+  /** The element below the table, into which the focused field renders its help text. */
+  readonly helpElement: HTMLElement | null
+}
+
+/**
+ * The fields of one component. They render their errors and findings into a full-width element below the row.
+ */
+function FormFieldTableRow({ row, columns, helpElement }: FormFieldTableRowProps): React.JSX.Element {
   const shownColumnIds = useDeepEqualSelector((state) =>
     Object.keys(row.cells).filter((id) => isCellShown(row.cells[id], state)),
   )
-  const [below, setBelow] = useState<HTMLElement | null>(null)
-  const title = translate(row.title)
-  const frame = useMemo(
-    () => ({ tableCell: { rowTitle: title, findingsContainer: below, helpLine }, note: null }),
-    [title, below, helpLine],
+  const [findingsContainer, setFindingsContainer] = useState<HTMLElement | null>(null)
+  const rowTitle = translate(row.title)
+  const fieldLayout = useMemo(
+    () => ({ tableCell: { rowTitle, findingsContainer, helpLine: helpElement }, note: null }),
+    [rowTitle, findingsContainer, helpElement],
   )
-  const cells = columns.flatMap(({ id }) => {
+  const fieldsByColumnId: Record<string, React.ReactNode> = {}
+  for (const { id } of columns) {
     const cell = row.cells[id]
-    return cell && shownColumnIds.includes(id)
-      ? [[id, <Entries key={id} entries={cell.entries} />] as const]
-      : []
-  })
+    if (cell && shownColumnIds.includes(id))
+      fieldsByColumnId[id] = <Entries key={id} entries={cell.entries} />
+  }
   return (
-    <FieldLayoutContext value={frame}>
+    <FieldLayoutContext value={fieldLayout}>
       <PartsRow
         id={row.id}
         columns={columns}
-        title={title}
-        cells={Object.fromEntries(cells)}
-        belowRef={setBelow}
+        title={rowTitle}
+        cells={fieldsByColumnId}
+        belowRef={setFindingsContainer}
       />
     </FieldLayoutContext>
   )

@@ -6,121 +6,109 @@ import { Fold, LabelledRow } from '../../ui/Group.tsx'
 import { PanelRow } from '../../ui/Panel.tsx'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
 import { getEntryElementId, buildFieldSetId } from '../../wizard/steps/field-index.ts'
-import type { ComponentTab, FieldEntry, FieldGroup } from '../../wizard/form/step.ts'
+import type { ComponentTab, ConfigWithView, FieldEntry, FieldGroup } from '../../wizard/form/step.ts'
 import { openPartTab, setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
-import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.tsx'
-import { formMessages as messages } from './messages.ts'
+import { formMessages } from './messages.ts'
 import { isEntryChanged, isEntryShown } from './shown.ts'
 
 // A collapsible section with the same scheduling fields for each component (such as the control plane or
 // etcd), on one tab each. The tab "All" writes to every component.
 
-/**
- * Returns the fields for the tab "All": those of the first component, each of which also writes the field
- * with the same title in the others.
- */
-function buildSharedEntries([first, ...others]: readonly ComponentTab[]): readonly FieldEntry[] {
-  return (first?.entries ?? []).map((entry) => ({
-    ...entry,
-    listMirroredPaths: (config, view) =>
-      others
-        .filter(({ when }) => when?.(config, view) !== false)
-        .flatMap(({ entries }) => entries.filter(({ title }) => title === entry.title))
-        .filter(({ when }) => when?.(config, view) !== false)
-        .map(({ path }) => path),
-  }))
+const messages = {
+  sectionTitle: () => t`Selectors, tolerations and priority`,
+  component: () => t`Component`,
+  allComponents: () => t`All`,
+  componentsDiffer: () =>
+    t`The components differ. This shows the control plane, and a change applies to all of them.`,
 }
 
-interface PartTabsProps {
+const allTabId = 'all'
+
+interface ComponentTabsProps {
   readonly group: FieldGroup
   readonly tabs: readonly ComponentTab[]
 }
 
-/** The section opens when a field gets a finding or a link leads to one. */
-export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
-  const ids = tabs.map(({ title }) => buildFieldSetId(group, title))
-  const [firstId = ''] = ids
+interface TabOption {
+  /** The ID of the tab. */
+  readonly value: string
+  readonly label: string
+}
+
+/** The section opens by itself when one of its fields gets a finding. */
+export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.Element {
+  const tabIds = tabs.map(({ title }) => buildFieldSetId(group, title))
+  const [firstTabId = ''] = tabIds
   const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
-  const anchors = useMemo(() => entries.map(getEntryElementId), [entries])
-  const changedCount = useWizard(
-    (state) =>
-      new Set(entries.filter((entry) => isEntryChanged(entry, state)).map(({ title }) => title)).size,
-  )
-  const open = useOpenFormSections(({ folds }) => ids.some((id) => folds.has(id)))
-  const hasFindings = useFieldFindings(anchors).length > 0
+  const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
+  const changedCount = useWizard((state) => countChangedSettings(entries, state))
+  // A link to a field marks only the tab of that field as open. So one open tab ID is enough to open the
+  // section, and closing it must clear them all.
+  const isOpen = useOpenFormSections(({ folds: openIds }) => tabIds.some((id) => openIds.has(id)))
+  const hasFindings = useFieldFindings(entryIds).length > 0
   useEffect(() => {
-    if (hasFindings) setFoldOpen(firstId, true)
-  }, [hasFindings, firstId])
+    if (hasFindings) setFoldOpen(firstTabId, true)
+  }, [hasFindings, firstTabId])
+  const toggleSection = (): void => {
+    for (const tabId of tabIds) setFoldOpen(tabId, !isOpen)
+  }
   return (
     <Fold
-      title={t`Selectors, tolerations and priority`}
-      value={messages.changed(changedCount)}
+      title={messages.sectionTitle()}
+      value={formMessages.changedCount(changedCount)}
       isSet={changedCount > 0}
-      open={open}
-      onToggle={() => {
-        for (const id of ids) setFoldOpen(id, !open)
-      }}
-      whileClosed={hasFindings && <FieldFindings anchors={anchors} />}
+      open={isOpen}
+      onToggle={toggleSection}
+      whileClosed={hasFindings && <FieldFindings anchors={entryIds} />}
     >
       <TabbedFields group={group} tabs={tabs} />
     </Fold>
   )
 }
 
-function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
-  const name = useId()
-  const sharedEntries = useMemo(() => buildSharedEntries(tabs), [tabs])
-  const componentOptions = useDeepEqualSelector((state) =>
-    tabs
-      .filter(({ when }) => when?.(state.config, state.view) !== false)
-      .map(({ title }) => ({ value: buildFieldSetId(group, title), label: translate(title) })),
+/** Fields with the same title are the same setting in different components, and count only once. */
+function countChangedSettings(entries: readonly FieldEntry[], state: WizardState): number {
+  const changedEntries = entries.filter((entry) => isEntryChanged(entry, state))
+  const changedTitles = new Set(changedEntries.map(({ title }) => title))
+  return changedTitles.size
+}
+
+/** Renders the tab buttons, the fields of the selected tab, and the findings of the other tabs. */
+function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
+  const radioGroupName = useId()
+  const allTabEntries = useMemo(() => buildAllTabEntries(tabs), [tabs])
+  const tabOptions = useDeepEqualSelector((state) => listTabOptions({ group, tabs }, state))
+  const areComponentsEqual = useWizard((state) =>
+    allTabEntries.every((entry) => !isEntryShown(entry, state) || isEqualInAllComponents(entry, state)),
   )
-  const areAllEqual = useWizard((state) => {
-    const { config, view } = state
-    const isSame = ({ path, listMirroredPaths }: FieldEntry): boolean =>
-      (listMirroredPaths?.(config, view) ?? []).every((other) =>
-        isSameJson(getDottedValue(view.minimalOverrides, other), getDottedValue(view.minimalOverrides, path)),
-      )
-    return sharedEntries.every((entry) => !isEntryShown(entry, state) || isSame(entry))
-  })
-  const options =
-    componentOptions.length > 1
-      ? [{ value: 'all', label: messages.all() }, ...componentOptions]
-      : componentOptions
-  const requestedTab = useOpenFormSections(({ tab }) => tab)
-  // Without a request, start with "All" if the components have the same values, or else with the first
-  // component.
-  const [defaultOption] = areAllEqual ? options : componentOptions
-  const selectedOption = options.find(({ value }) => value === requestedTab) ?? defaultOption
-  const selectedTab = selectedOption?.value ?? 'all'
-  // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
-  // the other components.
-  useEffect(() => {
-    if (!areAllEqual) openPartTab(selectedTab)
-  }, [areAllEqual, selectedTab])
-  // Undefined while "All" is selected.
-  const tab = tabs.find(({ title }) => buildFieldSetId(group, title) === selectedTab)
+  const selectedTabId = useSelectedTabId({ tabOptions, areComponentsEqual })
+  const selectedComponent = tabs.find(({ title }) => buildFieldSetId(group, title) === selectedTabId)
+  const isAllSelected = selectedComponent === undefined
+  const otherComponents = isAllSelected ? [] : tabs.filter((tab) => tab !== selectedComponent)
   const otherTabFindings = useFieldFindings(
-    tabs.flatMap((other) => (tab && other !== tab ? other.entries.map(getEntryElementId) : [])),
+    otherComponents.flatMap(({ entries }) => entries.map(getEntryElementId)),
   )
+  // "All" shows the fields of the first component. Both tabs have the same React key, so that unfinished
+  // input survives a change between them.
+  const fieldsKey = (selectedComponent ?? tabs[0])?.title
   return (
     <>
-      {options.length > 1 && (
+      {tabOptions.length > 1 && (
         <LabelledRow title={messages.component()}>
           <SegmentedControl
-            name={name}
+            name={radioGroupName}
             label={messages.component()}
-            options={options}
-            value={selectedTab}
+            options={tabOptions}
+            value={selectedTabId}
             onChange={openPartTab}
           />
         </LabelledRow>
       )}
-      {!tab && !areAllEqual && <PanelRow>{messages.differ()}</PanelRow>}
-      {/* "All" has the fields of the first component, with their unfinished input. */}
-      <Entries key={(tab ?? tabs[0])?.title} entries={tab?.entries ?? sharedEntries} />
+      {isAllSelected && !areComponentsEqual && <PanelRow>{messages.componentsDiffer()}</PanelRow>}
+      <Entries key={fieldsKey} entries={selectedComponent?.entries ?? allTabEntries} />
       {otherTabFindings.length > 0 && (
         <PanelRow>
           <FindingCards findings={otherTabFindings} />
@@ -128,4 +116,74 @@ function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
       )}
     </>
   )
+}
+
+/**
+ * Returns the fields for the tab "All": those of the first component, each of which also writes the same
+ * setting of the others.
+ */
+function buildAllTabEntries([firstTab, ...otherTabs]: readonly ComponentTab[]): readonly FieldEntry[] {
+  return (firstTab?.entries ?? []).map((entry) => ({
+    ...entry,
+    listMirroredPaths: (config, view) => listPathsWithTitle(entry.title, otherTabs, { config, view }),
+  }))
+}
+
+function listPathsWithTitle(
+  title: string,
+  tabs: readonly ComponentTab[],
+  state: ConfigWithView,
+): readonly string[] {
+  const applicableTabs = tabs.filter((tab) => isApplicable(tab, state))
+  const entries = applicableTabs.flatMap((tab) => tab.entries)
+  const matchingEntries = entries.filter((entry) => entry.title === title && isApplicable(entry, state))
+  return matchingEntries.map(({ path }) => path)
+}
+
+/** Whether a tab or field applies to the current configuration. Without a condition, it always does. */
+function isApplicable(tabOrField: ComponentTab | FieldEntry, { config, view }: ConfigWithView): boolean {
+  return tabOrField.when?.(config, view) ?? true
+}
+
+/** The tab "All" is offered only if there are several components. */
+function listTabOptions({ group, tabs }: ComponentTabsProps, state: WizardState): readonly TabOption[] {
+  const componentOptions = tabs
+    .filter((tab) => isApplicable(tab, state))
+    .map(({ title }) => ({ value: buildFieldSetId(group, title), label: translate(title) }))
+  if (componentOptions.length <= 1) return componentOptions
+  return [{ value: allTabId, label: messages.allComponents() }, ...componentOptions]
+}
+
+function isEqualInAllComponents(allTabEntry: FieldEntry, { config, view }: WizardState): boolean {
+  const firstValue = getDottedValue(view.minimalOverrides, allTabEntry.path)
+  const otherComponentPaths = allTabEntry.listMirroredPaths?.(config, view) ?? []
+  return otherComponentPaths.every((path) =>
+    isSameJson(getDottedValue(view.minimalOverrides, path), firstValue),
+  )
+}
+
+interface TabSituation {
+  readonly tabOptions: readonly TabOption[]
+  readonly areComponentsEqual: boolean
+}
+
+function useSelectedTabId(situation: TabSituation): string {
+  const { tabOptions, areComponentsEqual } = situation
+  const requestedTabId = useOpenFormSections(({ tab }) => tab)
+  const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
+  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(situation)
+  // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
+  // the other components.
+  useEffect(() => {
+    if (!areComponentsEqual) openPartTab(selectedTabId)
+  }, [areComponentsEqual, selectedTabId])
+  return selectedTabId
+}
+
+/** Starts with "All" if the components have the same values, or else with the first component. */
+function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabSituation): string {
+  const hasAllTab = tabOptions.some(({ value }) => value === allTabId)
+  if (hasAllTab && areComponentsEqual) return allTabId
+  const firstComponentOption = tabOptions.find(({ value }) => value !== allTabId)
+  return firstComponentOption?.value ?? allTabId
 }

@@ -2,57 +2,55 @@ import { useId } from 'react'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './RadioRows.module.css'
 
-interface RadioRow {
+export interface RadioRow {
   readonly id: string
   readonly title: string
   readonly help: string
   readonly isDisabled?: boolean
-  /** A heading above the first of the rows that have it. */
+  /** Consecutive rows with the same section title share one heading. */
   readonly section?: string
 }
 
 interface RadioRowsProps {
   readonly label: string
-  /** The `data-path` by which links and findings locate this choice. */
+  /** The ID by which links and findings locate this question. */
   readonly anchor: string
   readonly rows: readonly RadioRow[]
   readonly chosen: string | null
   readonly onChoose: (id: string) => void
-  /** Shown below the list, which therefore never changes its size: notes, findings and fields. */
+  /** Notes, findings and follow-up fields. They are shown below the list, so that its size never changes. */
   readonly children: React.ReactNode
 }
 
-/** A choice whose answers need a line of explanation each. */
-export function RadioRows({
-  label,
-  anchor,
-  rows,
-  chosen,
-  onChoose,
-  children,
-}: RadioRowsProps): React.JSX.Element {
-  const name = useId()
+/** Radio buttons for a question whose answers need a line of explanation each. */
+export function RadioRows(props: RadioRowsProps): React.JSX.Element {
+  const { label, rows, children } = props
+  const radioGroupName = useId()
   return (
-    <div data-path={anchor}>
+    <div data-path={props.anchor}>
       <Panel role="radiogroup" aria-label={label}>
-        {rows.map(({ id, title, help, isDisabled, section }, index) => (
-          <div key={id} className={styles['row']}>
-            {section !== undefined && section !== rows[index - 1]?.section && <h3>{section}</h3>}
-            <label>
-              <input
-                type="radio"
-                name={name}
-                value={id}
-                checked={id === chosen}
-                disabled={isDisabled}
-                onChange={() => onChoose(id)}
-              />
-              <span>
-                {title} <small>{help}</small>
-              </span>
-            </label>
-          </div>
-        ))}
+        {rows.map((row, index) => {
+          const previousRow = rows[index - 1]
+          const startsSection = row.section !== undefined && row.section !== previousRow?.section
+          return (
+            <div key={row.id} className={styles['row']}>
+              {startsSection && <h3>{row.section}</h3>}
+              <label>
+                <input
+                  type="radio"
+                  name={radioGroupName}
+                  value={row.id}
+                  checked={row.id === props.chosen}
+                  disabled={row.isDisabled}
+                  onChange={() => props.onChoose(row.id)}
+                />
+                <span>
+                  {row.title} <small>{row.help}</small>
+                </span>
+              </label>
+            </div>
+          )
+        })}
       </Panel>
       <div className={styles['below']}>{children}</div>
     </div>

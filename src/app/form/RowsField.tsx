@@ -1,93 +1,98 @@
 import { useMemo } from 'react'
 import { isSameJson } from '../../core/index.ts'
 import { RowsInput } from '../../ui/RowsInput.tsx'
-import type { RowShape } from '../../wizard/form/row-shape.ts'
+import type { RowColumn, RowShape } from '../../wizard/form/row-shape.ts'
 import { findRowShape } from '../../wizard/form/rows.ts'
 import type { ControlProps } from './controls.tsx'
-import { messages } from './messages.ts'
-import { findInvalidCell, createRowsCodec, splitTypedCells } from './rows-codec.ts'
-import { useValueField } from './use-setting.ts'
-import { ValueField } from './ValueField.tsx'
+import { controlMessages } from './messages.ts'
+import { type EditableRow, findInvalidCell, splitCellsAtSeparators } from './row-cells.ts'
+import { createRowsCodec } from './rows-codec.ts'
+import { useSettingInput } from './use-setting.ts'
+import { SettingFrame } from './ValueField.tsx'
 
-// Edits a map or a short list as rows of inputs, such as key and value. A "shape" describes the columns. A
-// "lens" makes the field edit only a part of a setting's value.
+// Edits a map or a short list as rows of inputs, such as key and value. A `RowShape` describes the columns.
 
 /** Finds the first item of a YAML list: `--v=3` in `- --v=3`, and `a` in `- name: a`. */
-const firstItemPattern = /^- (?:name: )?(.+)$/m
+const firstItemPattern = /^- (?:name: )?(?<item>.+)$/m
+
+export function RowsField({ setting, entry, ids }: ControlProps): React.JSX.Element {
+  // A field with a lens edits only a part of the setting, and that part has its own shape and default.
+  const { lens } = entry
+  const shape = lens ? lens.rowShape : findRowShape(setting)
+  if (!shape) throw new Error(`${entry.path} has no rows`)
+  const codec = useMemo(
+    () => createRowsCodec(shape, lens ? lens.defaultValue : setting.default),
+    [shape, lens, setting],
+  )
+  const { content: rows, error, onChange, onFocus, onBlur, onReset } = useSettingInput(setting, codec, entry)
+  const rowsWhileUnset = codec.toContent(undefined)
+  // When the user leaves a cell, text that was typed for several columns, such as `key=value`, is distributed
+  // over them.
+  const handleCellBlur = (hasLeftAllRows: boolean): void => {
+    const splitRows = rows.map((row) => splitCellsAtSeparators(shape, row))
+    if (!haveSameCells(splitRows, rows)) onChange(splitRows)
+    if (hasLeftAllRows) onBlur()
+  }
+  return (
+    <SettingFrame
+      id={ids.control}
+      entry={entry}
+      setting={setting}
+      error={error}
+      onReset={onReset}
+      hasSeveralInputs
+      isFullWidth={rows.length > 0}
+    >
+      <RowsInput
+        rowNoun={shape.rowNoun()}
+        columns={buildInputColumns(shape, entry.example)}
+        rows={rows}
+        isDefault={haveSameCells(rows, rowsWhileUnset)}
+        invalidCell={error === null ? null : findInvalidCell(shape, rows)}
+        labelledBy={ids.title}
+        describedBy={ids.describedBy({ hasError: error !== null })}
+        onChange={onChange}
+        onFocus={onFocus}
+        onBlur={handleCellBlur}
+      />
+    </SettingFrame>
+  )
+}
+
+/** Compares only the texts in the cells, and ignores what else the rows remember. */
+function haveSameCells(rows: readonly EditableRow[], otherRows: readonly EditableRow[]): boolean {
+  return isSameJson(
+    rows.map(({ cells }) => cells),
+    otherRows.map(({ cells }) => cells),
+  )
+}
 
 /**
- * Translates the columns of a shape for `RowsInput`. A list of strings shows the first item of its example as
- * the placeholder.
+ * Builds the translated columns for `RowsInput`. A list with one column shows the first item of the field's
+ * example as its placeholder.
  */
-function buildColumns({ columns }: RowShape, example: string | undefined) {
-  const firstExampleItem = columns.length === 1 ? example?.match(firstItemPattern)?.[1] : undefined
+function buildInputColumns({ columns }: RowShape, yamlExample: string | undefined) {
+  const firstExampleItem =
+    columns.length === 1 ? yamlExample?.match(firstItemPattern)?.groups?.['item'] : undefined
   return columns.map((column) => {
-    const {
-      title,
-      separator,
-      prefixWord,
-      isWide,
-      getRowPlaceholder,
-      options,
-      optionLabels,
-      emptyOptionLabel: emptyLabel,
-    } = column
-    const shownExample = column.example ?? firstExampleItem
-    const toOption = (value: string) => {
-      const formatLabel = value === '' ? emptyLabel : optionLabels?.[value]
-      return { value, label: formatLabel?.() ?? value }
-    }
+    const example = column.example ?? firstExampleItem
     return {
-      title: title(),
-      placeholder: shownExample ? messages.example(shownExample) : title(),
-      getRowPlaceholder,
-      prefixSymbol: separator,
-      isWide,
-      prefixWord: prefixWord?.(),
-      // The first option stands for no value.
-      options: options && ['', ...options].map(toOption),
+      title: column.title(),
+      placeholder: example ? controlMessages.example(example) : column.title(),
+      getRowPlaceholder: column.getRowPlaceholder,
+      prefixSymbol: column.separator,
+      isWide: column.isWide,
+      prefixWord: column.prefixWord?.(),
+      options: buildDropDownOptions(column),
     }
   })
 }
 
-export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Element {
-  const { lens } = entry
-  const shape = lens ? lens.rowShape : findRowShape(facts)
-  if (!shape) throw new Error(`${entry.path} has no rows`)
-  const codec = useMemo(
-    () => createRowsCodec(shape, lens ? lens.defaultValue : facts.default),
-    [shape, lens, facts],
-  )
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
-  const listCells = (rows: typeof content) => rows.map(({ cells }) => [...cells])
-  // When a cell is left, text that was typed for several columns is distributed over them.
-  const handleBlur = (hasLeftField: boolean): void => {
-    const rows = content.map((row) => splitTypedCells(shape, row))
-    if (!isSameJson(listCells(rows), listCells(content))) change(rows)
-    if (hasLeftField) onBlur()
-  }
-  return (
-    <ValueField
-      id={ids.control}
-      entry={entry}
-      facts={facts}
-      error={error}
-      onReset={reset}
-      group
-      wide={content.length > 0}
-    >
-      <RowsInput
-        rowNoun={shape.rowNoun()}
-        columns={buildColumns(shape, entry.example)}
-        rows={content}
-        isDefault={isSameJson(listCells(content), listCells(codec.write(undefined)))}
-        invalidCell={error === null ? null : findInvalidCell(shape, content)}
-        labelledBy={ids.title}
-        describedBy={ids.describedBy({ hasError: error !== null })}
-        onChange={change}
-        onFocus={onFocus}
-        onBlur={handleBlur}
-      />
-    </ValueField>
-  )
+/** Returns undefined for a column with a text input. The first option stands for no value. */
+function buildDropDownOptions({ options, optionLabels, emptyOptionLabel }: RowColumn) {
+  if (!options) return undefined
+  return ['', ...options].map((value) => {
+    const getLabel = value === '' ? emptyOptionLabel : optionLabels?.[value]
+    return { value, label: getLabel?.() ?? value }
+  })
 }

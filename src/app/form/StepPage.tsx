@@ -4,7 +4,7 @@ import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
 import { steps } from '../../wizard/steps/index.ts'
-import { getEntryElementId, valueEditingSteps } from '../../wizard/steps/field-index.ts'
+import { valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import type { CustomComponentName, FieldGroup, Step } from '../../wizard/form/step.ts'
 import { identitySwitch } from '../../wizard/steps/workloads/features.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
@@ -14,16 +14,18 @@ import { FieldFindings, StepContext } from './FieldFindings.tsx'
 import { endOfStepAnchor } from './findings-at.ts'
 import { AccessMethods } from './AccessMethods.tsx'
 import { Backups } from './Backups.tsx'
-import { ChartVersion, OpenChart } from './ChartVersion.tsx'
+import { ChartPackageRow } from './ChartPackageRow.tsx'
+import { ChartVersion } from './ChartVersion.tsx'
 import { DistroRows } from './DistroRows.tsx'
 import { FailureCards } from './FailureCards.tsx'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
-import { stepQuestions } from './messages.ts'
+import { subtitlesByStepId } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
-import { useNewWarningsText } from './page-warnings.ts'
-import { PartTable } from './PartTable.tsx'
-import { PartTabs } from './PartTabs.tsx'
-import { FieldSetRows, FoldRow } from './Questions.tsx'
+import { useNewFindingsAnnouncement } from './page-warnings.ts'
+import { FormFieldTable } from './PartTable.tsx'
+import { ComponentTabs } from './PartTabs.tsx'
+import { CollapsibleFields } from './CollapsibleFields.tsx'
+import { buildFormRowKey, FormRowFields } from './Questions.tsx'
 import { hasShownRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
@@ -31,77 +33,48 @@ import { SyncTable } from './SyncTable.tsx'
 import { Hardening } from './Hardening.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
-// Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups of fields. A
-// group may also have a "block": a custom component.
+// Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups. A group has a
+// heading, a panel with rows of fields, and sometimes a table or a custom React component.
+
+/** A React component for a part of a group that is more than a list of fields. */
+interface CustomContent {
+  readonly Component: React.ComponentType<{ readonly group: FieldGroup }>
+  readonly position: 'replacesGroup' | 'replacesPanel' | 'abovePanel' | 'firstInPanel' | 'lastInPanel'
+}
 
 const CloudIdentity = createLazyComponent(() => import('./CloudIdentity.tsx'), { fallback: null })
 
-function CloudIdentityIfEnabled(): React.JSX.Element {
-  const isOn = useWizard(({ config, view }) => identitySwitch.isActive(config, view))
-  return <LazyPart shouldHideInlineError>{isOn && <CloudIdentity />}</LazyPart>
+const customContentByName: Readonly<Record<CustomComponentName, CustomContent>> = {
+  'chart-version': { Component: ChartVersion, position: 'firstInPanel' },
+  'own-chart': { Component: ChartPackageRow, position: 'lastInPanel' },
+  distro: { Component: DistroRows, position: 'replacesPanel' },
+  access: { Component: AccessMethods, position: 'replacesPanel' },
+  stores: { Component: StoreTable, position: 'abovePanel' },
+  failures: { Component: FailureCards, position: 'replacesGroup' },
+  nodes: { Component: NodesRow, position: 'replacesGroup' },
+  backups: { Component: Backups, position: 'replacesPanel' },
+  'cloud-identity': { Component: CloudIdentityIfEnabled, position: 'lastInPanel' },
+  synced: { Component: SyncTable, position: 'lastInPanel' },
+  hardening: { Component: Hardening, position: 'abovePanel' },
 }
 
-interface Block {
-  readonly View: React.ComponentType<{ readonly group: FieldGroup }>
-  /**
-   * The block's position: it replaces the whole `group` or its `rows`, or goes `above` the rows, or is the
-   * `first` or `last` row.
-   */
-  readonly place: 'group' | 'rows' | 'above' | 'first' | 'last'
-}
-
-/** Components for the parts of a step that are more than a list of fields. */
-const blocks: Readonly<Record<CustomComponentName, Block>> = {
-  'chart-version': { View: ChartVersion, place: 'first' },
-  'own-chart': { View: OpenChart, place: 'last' },
-  distro: { View: DistroRows, place: 'rows' },
-  access: { View: AccessMethods, place: 'rows' },
-  stores: { View: StoreTable, place: 'above' },
-  failures: { View: FailureCards, place: 'group' },
-  nodes: { View: NodesRow, place: 'group' },
-  backups: { View: Backups, place: 'rows' },
-  'cloud-identity': { View: CloudIdentityIfEnabled, place: 'last' },
-  synced: { View: SyncTable, place: 'last' },
-  hardening: { View: Hardening, place: 'above' },
-}
-
-/** A group of questions, tables and collapsible sections. */
-const GroupView = memo(function GroupView({
-  group,
-}: {
-  readonly group: FieldGroup
-}): React.JSX.Element | null {
-  const { title, customComponent, rows = [], table, tabs, collapsibleSections = [], isTitleHidden } = group
-  const isShown = useWizard((state) => isGroupShown(group, state))
-  const hasPanel = useWizard((state) => hasShownRows(group, state))
-  const note = useWizard(({ config, view }) => group.note?.(config, view))
-  if (!isShown) return null
-  const { View, place } = (customComponent && blocks[customComponent]) ?? {}
-  const blockElement = View && <View group={group} />
-  if (blockElement && place === 'group') return blockElement
-  const isInPanel = place === 'first' || place === 'last'
-  // A block that replaces the rows also replaces their panel.
-  const showsPanel = isInPanel || (hasPanel && place !== 'rows')
+export default function StepPage({ id: stepId }: { readonly id: string }): React.JSX.Element | null {
+  // The groups come from the definition of the form, and the title from the list of all steps of the wizard.
+  const step = valueEditingSteps.find(({ id }) => id === stepId)
+  const title = translate(steps.find(({ id }) => id === stepId)?.title ?? '')
+  // This sets the title of the document, and focuses the heading when the step opens.
+  const headingRef = useStepTitle(stepId)
+  if (!step) return null
   return (
-    <Group title={translate(title)} hideTitle={isTitleHidden} note={note}>
-      {!isInPanel && blockElement}
-      {showsPanel && (
-        <Panel className={styles['panel']}>
-          {place === 'first' && blockElement}
-          {rows.map((question) => (
-            <FieldSetRows key={question.entries.map(getEntryElementId).join(' ')} question={question} />
-          ))}
-          {tabs && <PartTabs group={group} tabs={tabs} />}
-          {collapsibleSections.map((fold) => (
-            <FoldRow key={fold.title} group={group} fold={fold} />
-          ))}
-          {place === 'last' && blockElement}
-        </Panel>
-      )}
-      {table && <PartTable caption={title} table={table} />}
-    </Group>
+    <div className={styles['page']}>
+      <h1 ref={headingRef} tabIndex={-1}>
+        {title}
+      </h1>
+      <p className={styles['asks']}>{subtitlesByStepId[stepId]?.()}</p>
+      <StepForm step={step} title={title} />
+    </div>
   )
-})
+}
 
 interface StepFormProps {
   readonly step: Step
@@ -109,42 +82,94 @@ interface StepFormProps {
 }
 
 /**
- * Announces new warnings to screen readers. It is a separate component, so that a warning does not re-render
- * the whole form.
+ * Renders the groups of a step, followed by the findings whose fields are hidden. The control in use keeps
+ * its place on the screen while findings come and go.
  */
-const WarningAnnouncer = ({ step }: { readonly step: string }): React.JSX.Element => (
-  <StatusRegion text={useNewWarningsText(step)} />
-)
-
-/** The groups of a step inside one form. */
 const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.JSX.Element {
   return (
     <StepContext value={step.id}>
       <form {...holdPlaceHandlers} noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
         {step.groups.map((group) => (
-          <GroupView key={group.title} group={group} />
+          <StepGroup key={group.title} group={group} />
         ))}
         <div className={styles['end']}>
           <FieldFindings anchors={[endOfStepAnchor]} />
         </div>
       </form>
-      <WarningAnnouncer key={step.id} step={step.id} />
+      <FindingAnnouncer key={step.id} stepId={step.id} />
     </StepContext>
   )
 })
 
-export default function StepPage({ id }: { readonly id: string }): React.JSX.Element | null {
-  const step = valueEditingSteps.find((page) => page.id === id)
-  const title = translate(steps.find((candidate) => candidate.id === id)?.title ?? '')
-  const heading = useStepTitle(id)
-  if (!step) return null
+const StepGroup = memo(function StepGroup({
+  group,
+}: {
+  readonly group: FieldGroup
+}): React.JSX.Element | null {
+  const isShown = useWizard((state) => isGroupShown(group, state))
+  const hasRowsToShow = useWizard((state) => hasShownRows(group, state))
+  const headingNote = useWizard(({ config, view }) => group.note?.(config, view))
+  if (!isShown) return null
+  const customGroup = renderCustomContent(group, 'replacesGroup')
+  if (customGroup) return customGroup
   return (
-    <div className={styles['page']}>
-      <h1 ref={heading} tabIndex={-1}>
-        {title}
-      </h1>
-      <p className={styles['asks']}>{stepQuestions[id]?.()}</p>
-      <StepForm step={step} title={title} />
-    </div>
+    <Group title={translate(group.title)} hideTitle={group.isTitleHidden} note={headingNote}>
+      {renderCustomContent(group, 'abovePanel')}
+      {renderCustomContent(group, 'replacesPanel') ?? (
+        <GroupPanel group={group} hasRowsToShow={hasRowsToShow} />
+      )}
+      {group.table && <FormFieldTable caption={group.title} table={group.table} />}
+    </Group>
   )
+})
+
+interface GroupPanelProps {
+  readonly group: FieldGroup
+  readonly hasRowsToShow: boolean
+}
+
+/** The panel with the rows, tabs and collapsible sections of a group. */
+function GroupPanel({ group, hasRowsToShow }: GroupPanelProps): React.JSX.Element | null {
+  const { rows = [], tabs, collapsibleSections = [] } = group
+  const customFirstRow = renderCustomContent(group, 'firstInPanel')
+  const customLastRow = renderCustomContent(group, 'lastInPanel')
+  const isEmpty = !hasRowsToShow && !customFirstRow && !customLastRow
+  if (isEmpty) return null
+  return (
+    <Panel className={styles['panel']}>
+      {customFirstRow}
+      {rows.map((row) => (
+        <FormRowFields key={buildFormRowKey(row)} row={row} />
+      ))}
+      {tabs && <ComponentTabs group={group} tabs={tabs} />}
+      {collapsibleSections.map((section) => (
+        <CollapsibleFields key={section.title} group={group} section={section} />
+      ))}
+      {customLastRow}
+    </Panel>
+  )
+}
+
+/** Returns null unless the group has a custom component that belongs at this position. */
+function renderCustomContent(
+  group: FieldGroup,
+  position: CustomContent['position'],
+): React.JSX.Element | null {
+  if (!group.customComponent) return null
+  const content = customContentByName[group.customComponent]
+  return content.position === position ? <content.Component group={group} /> : null
+}
+
+function CloudIdentityIfEnabled(): React.JSX.Element {
+  const isEnabled = useWizard(({ config, view }) => identitySwitch.isActive(config, view))
+  return <LazyPart shouldHideInlineError>{isEnabled && <CloudIdentity />}</LazyPart>
+}
+
+/**
+ * Announces new findings to screen readers. It is a separate component, so that a finding does not re-render
+ * the whole form.
+ */
+function FindingAnnouncer({ stepId }: { readonly stepId: string }): React.JSX.Element {
+  const announcement = useNewFindingsAnnouncement(stepId)
+  return <StatusRegion text={announcement} />
 }

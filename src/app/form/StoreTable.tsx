@@ -22,95 +22,90 @@ import styles from './StoreTable.module.css'
 
 const messages = {
   caption: () => t`Where state is stored`,
-  store: () => t`Store`,
-  columns: () => [
-    { id: 'mayFail', title: t`Survives a failed node` },
+  storeColumn: () => t`Store`,
+  otherColumns: () => [
+    { id: 'survival', title: t`Survives a failed node` },
     { id: 'backup', title: t`Backup` },
-    { id: 'needs', title: t`Needs` },
+    { id: 'requirement', title: t`Needs` },
   ],
-  backup: {
-    snapshot: () => t`snapshot`,
-    volume: () => t`volume snapshot`,
-    etcdctl: () => 'etcdctl',
-    own: () => t`your own`,
-  },
-  ifRedundant: (hasHost: boolean) => (hasHost ? t`only with 3 pods` : t`only with 3 control planes`),
-  pods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
-  from: (minor: string) => t`vCluster ${minor}`,
-  immutable: (hasHost: boolean) =>
-    hasHost
-      ? t`The store cannot be changed later, except from deployed to embedded etcd.`
-      : t`Cannot be changed later.`,
+  onlyWithThreePods: () => t`only with 3 pods`,
+  onlyWithThreeControlPlanes: () => t`only with 3 control planes`,
+  extraPods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
+  minChartVersion: (minor: string) => t`vCluster ${minor}`,
+  unchangeableExceptEtcd: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
+  unchangeable: () => t`Cannot be changed later.`,
 }
 
-/** Anchor of the table, used by links and findings about the store switches. */
-const anchor = 'stores'
-const anchors = [anchor]
-
-/** The stores that Standalone and Docker certainly support. */
-const storesWithoutHost: readonly StoreInfo['id'][] = ['sqlite', 'embedded-etcd']
-
-interface StoreSize {
-  readonly replicas: number
-  readonly members: number
+const labelsByBackupMethod = {
+  snapshot: () => t`snapshot`,
+  volume: () => t`volume snapshot`,
+  etcdctl: () => 'etcdctl',
+  own: () => t`your own`,
 }
 
-let sizeCache: { readonly key: string; readonly sizes: readonly StoreSize[] } | undefined
+type StoreId = StoreInfo['id']
+
+/** The ID by which links and findings about the stores locate this table. */
+const tableAnchor = 'stores'
+
+/** The stores that certainly work without a host cluster, with Standalone or Docker. */
+const storesWithoutHost: readonly StoreId[] = ['sqlite', 'embedded-etcd']
+
+/** Surviving a failed node takes a second control plane, and three members for the quorum of etcd. */
+const minRedundantReplicas = 2
+const minRedundantEtcdMembers = 3
+
+interface ClusterSize {
+  readonly controlPlaneReplicas: number
+  readonly etcdMembers: number
+}
+
+const smallestSize: ClusterSize = { controlPlaneReplicas: 1, etcdMembers: 1 }
 
 /**
- * Returns the replicas and etcd members that the cluster would have with each store. The result is cached,
- * because typing in a field seldom changes it.
+ * Computing a size applies an answer to the whole config, and typing in a field seldom changes the result. So
+ * the sizes are kept across states.
  */
-function computeStoreSizes({ config, view }: WizardState): readonly StoreSize[] {
-  const key = JSON.stringify([
-    deriveTopology(view.effective, config.chart),
-    config.start.presetId,
-    config.aside,
-  ])
-  const computeSize = ({ id }: StoreInfo): StoreSize => {
-    const { controlPlaneReplicas, etcdReplicas } = deriveTopology(
-      computeConfigAfterAnswer('store', id, config).overrides,
-      config.chart,
-    )
-    return {
-      replicas: controlPlaneReplicas,
-      members: id === 'deployed-etcd' ? etcdReplicas : controlPlaneReplicas,
-    }
-  }
-  if (sizeCache?.key !== key) sizeCache = { key, sizes: backingStores.map(computeSize) }
-  return sizeCache.sizes
-}
+let sizeCache:
+  | { readonly key: string; readonly sizesByStoreId: ReadonlyMap<StoreId, ClusterSize> }
+  | undefined
 
 export function StoreTable(): React.JSX.Element {
-  const name = useId()
-  const chosenId = useWizard(({ view, catalog }) => deriveTopology(view.effective, catalog.minor).store)
-  const pendingId = useQueuedAnswer('store')
-  // `enabled` is the dotted path of the switch that selects the store.
-  const { help = '', enabled = '' } = backingStores.find(({ id }) => id === chosenId) ?? {}
-  const tier = useWizard(({ catalog }) => findEnabledProFeature(enabled.split('.'), catalog.minor)?.tier)
+  const id = useId()
+  const appliedStoreId = useWizard(({ view, catalog }) => deriveTopology(view.effective, catalog.minor).store)
+  const selectedStoreId = useQueuedAnswer('store') ?? appliedStoreId
+  const appliedStore = backingStores.find((store) => store.id === appliedStoreId)
+  const switchPath = (appliedStore?.enabled ?? '').split('.')
+  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(switchPath, catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
-  const findings = useFieldFindings(anchors)
+  const findings = useFieldFindings([tableAnchor])
   const offeredStores = backingStores.filter(
-    ({ id }) => hasHost || id === chosenId || storesWithoutHost.includes(id),
+    (store) => hasHost || store.id === appliedStoreId || storesWithoutHost.includes(store.id),
   )
   return (
-    <div data-path={anchor} className={styles['stores']}>
-      <PartsTable caption={messages.caption()} part={messages.store()} columns={messages.columns()}>
+    <div data-path={tableAnchor} className={styles['stores']}>
+      <PartsTable
+        caption={messages.caption()}
+        part={messages.storeColumn()}
+        columns={messages.otherColumns()}
+      >
         {offeredStores.map((store) => (
           <StoreRow
             key={store.id}
             store={store}
-            name={name}
-            isChosen={store.id === (pendingId ?? chosenId)}
+            radioGroupName={id}
+            helpId={id}
+            isSelected={store.id === selectedStoreId}
           />
         ))}
       </PartsTable>
       <div className={styles['below']}>
         <FindingCards findings={findings} />
         <AlsoChangedSettingsNote controlId="store" stepId="backing-store" />
-        <p id={name}>
-          {findings.length === 0 && translate(help)} {tier && describeTier(tier)}{' '}
-          {messages.immutable(hasHost)}
+        <p id={id}>
+          {findings.length === 0 && translate(appliedStore?.help ?? '')}{' '}
+          {licenceTier && describeTier(licenceTier)}{' '}
+          {hasHost ? messages.unchangeableExceptEtcd() : messages.unchangeable()}
         </p>
       </div>
     </div>
@@ -119,62 +114,106 @@ export function StoreTable(): React.JSX.Element {
 
 interface StoreRowProps {
   readonly store: StoreInfo
-  /** Name of the radio group, and ID of the text about the chosen store. */
-  readonly name: string
-  readonly isChosen: boolean
+  readonly radioGroupName: string
+  /** The ID of the paragraph that describes the selected store. */
+  readonly helpId: string
+  readonly isSelected: boolean
 }
 
-function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
-  // `mayFail` says whether the store survives a failed node, `enabled` is the path of its switch, and `from`
-  // is the first chart that has it.
-  const { title, description, mayFail, needs, licence, enabled, minChartMinor } = store
-  const { replicas = 1, members = 1 } =
-    useDeepEqualSelector((state) => computeStoreSizes(state)[backingStores.indexOf(store)]) ?? {}
+/** What selecting a store would mean with the current chart and values. */
+interface StoreOutlook extends ClusterSize {
+  readonly hasHost: boolean
+  readonly isUnsupportedByChart: boolean
+}
+
+function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps): React.JSX.Element {
+  const size = useDeepEqualSelector((state) => getSizesByStoreId(state).get(store.id) ?? smallestSize)
   const hasHost = useDeploymentMode() === null
-  // Surviving a failed node takes two control plane replicas, and three members for etcd's quorum.
-  const isTooSmall = !hasHost || replicas < 2 || (mayFail === 'yes' && members < 3)
-  const path = enabled.split('.')
-  const isMissing = useWizard(({ catalog }) => findChartSetting(catalog, path) === null)
-  const backup = useWizard(({ view, catalog }) =>
+  const switchPath = store.enabled.split('.')
+  const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, switchPath) === null)
+  const backupMethod = useWizard(({ view, catalog }) =>
     chooseBackupMethod(store.id, view.effective, parseMinorNumber(catalog.minor) ?? 0),
   )
-  function renderNeeds(): React.ReactNode {
-    if (isMissing && minChartMinor) return messages.from(minChartMinor)
-    if (store.id === 'deployed-etcd') return messages.pods(members)
-    if (needs === undefined) return <LicenceTag isFree={licence === 'free'} />
-    return translate(needs)
+  const outlook: StoreOutlook = { ...size, hasHost, isUnsupportedByChart }
+  const recordFocus = (): void => setLastFocusedField(switchPath, tableAnchor)
+  const selectStore = (): void => {
+    recordFocus()
+    dispatchAnswer('store', store.id)
   }
   return (
     <PartsRow
       id={store.id}
-      columns={messages.columns()}
+      columns={messages.otherColumns()}
       title={
         <label className={styles['store']}>
           <input
             type="radio"
-            name={name}
+            name={radioGroupName}
             value={store.id}
-            checked={isChosen}
-            disabled={isMissing}
-            aria-describedby={isChosen ? name : undefined}
-            onFocus={() => setLastFocusedField(path, anchor)}
-            onChange={() => {
-              setLastFocusedField(path, anchor)
-              dispatchAnswer('store', store.id)
-            }}
+            checked={isSelected}
+            disabled={isUnsupportedByChart}
+            aria-describedby={isSelected ? helpId : undefined}
+            onFocus={recordFocus}
+            onChange={selectStore}
           />
           <span>
-            {translate(title)}
-            <small>{translate(description)}</small>
+            {translate(store.title)}
+            <small>{translate(store.description)}</small>
           </span>
         </label>
       }
       cells={{
-        mayFail: isTooSmall && mayFail !== 'no' ? messages.ifRedundant(hasHost) : translate(mayFail),
-        backup: messages.backup[backup](),
-        needs: renderNeeds(),
+        survival: describeSurvival(store, outlook),
+        backup: labelsByBackupMethod[backupMethod](),
+        requirement: renderRequirement(store, outlook),
       }}
-      isChosen={isChosen}
+      isChosen={isSelected}
     />
   )
+}
+
+/**
+ * Says whether the API survives a failed node with this store: "yes", "no", "depends", or only with more
+ * replicas.
+ */
+function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
+  const survivesNodeFailure = store.mayFail
+  if (survivesNodeFailure === 'no') return translate(survivesNodeFailure)
+  // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
+  if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()
+  const hasTooFewReplicas = outlook.controlPlaneReplicas < minRedundantReplicas
+  // Only the stores with a plain "yes" run etcd themselves. The others depend on an external service.
+  const lacksEtcdQuorum = survivesNodeFailure === 'yes' && outlook.etcdMembers < minRedundantEtcdMembers
+  return hasTooFewReplicas || lacksEtcdQuorum ? messages.onlyWithThreePods() : translate(survivesNodeFailure)
+}
+
+/** Shows what a store needs: a newer chart, more pods, a licence, or something that the user provides. */
+function renderRequirement(store: StoreInfo, outlook: StoreOutlook): React.ReactNode {
+  if (outlook.isUnsupportedByChart && store.minChartMinor)
+    return messages.minChartVersion(store.minChartMinor)
+  if (store.id === 'deployed-etcd') return messages.extraPods(outlook.etcdMembers)
+  const requirementText = store.needs
+  if (requirementText === undefined) return <LicenceTag isFree={store.licence === 'free'} />
+  return translate(requirementText)
+}
+
+/** Returns the size that the virtual cluster would have with each store. */
+function getSizesByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ClusterSize> {
+  // Selecting a store may take values from the starting point, or restore those of an earlier answer.
+  const { start: startingPoint, aside: valuesOfEarlierAnswers } = config
+  const currentTopology = deriveTopology(view.effective, config.chart)
+  const key = JSON.stringify([currentTopology, startingPoint.presetId, valuesOfEarlierAnswers])
+  if (sizeCache?.key !== key) {
+    const sizesByStoreId = new Map(backingStores.map(({ id }) => [id, computeSizeWithStore(id, config)]))
+    sizeCache = { key, sizesByStoreId }
+  }
+  return sizeCache.sizesByStoreId
+}
+
+function computeSizeWithStore(storeId: StoreId, config: WizardState['config']): ClusterSize {
+  const { overrides } = computeConfigAfterAnswer('store', storeId, config)
+  const { controlPlaneReplicas, etcdReplicas } = deriveTopology(overrides, config.chart)
+  // Embedded etcd has one member in each pod of the control plane.
+  const etcdMembers = storeId === 'deployed-etcd' ? etcdReplicas : controlPlaneReplicas
+  return { controlPlaneReplicas, etcdMembers }
 }

@@ -14,164 +14,203 @@ import type { FieldEntry } from '../../wizard/form/step.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { describeRunningValue } from '../base/state/running-values.ts'
-import { useDeepEqualSelector, useWizard, deriveConfigView } from '../base/state/store.ts'
-import { summariseEntry } from './codecs.ts'
-import type { SettingInUse } from './Consequences.tsx'
-import { StepContext, useFieldFindings } from './FieldFindings.tsx'
-import { type SuggestedValue, FieldFrame } from './FieldFrame.tsx'
+import { useDeepEqualSelector, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import { summariseEntry } from './entry-texts.ts'
+import type { HostRequirements } from './Consequences.tsx'
+import { useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
+import { FieldFrame, type FieldFrameProps } from './FieldFrame.tsx'
 import { buildStableFindingKey } from './findings-at.ts'
 import { describeTier } from './LicenceTag.tsx'
-import { formMessages as messages } from './messages.ts'
+import { formMessages } from './messages.ts'
 import { isEntryChanged } from './shown.ts'
 import styles from './ValueField.module.css'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import { FieldLayoutContext } from './field-layout.ts'
 
-// Wraps the control of one setting with its label, help, reset button, error and findings. `entry` is the
-// field's definition, and `facts` is what the chart's schema says about the setting. A field with a "lens"
-// edits only a part of the value.
+// Wraps the control of one chart setting in a `FieldFrame`, and adds a reset button and the long help. A
+// field with a "lens" edits only a part of the setting's value, such as one flag in a list.
 
 const LongHelp = createLazyComponent(() => import('./LongHelp.tsx'), { fallback: null })
 
-/** The licence that a setting needs, and whether it is deprecated. */
-function FieldTags({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
-  const tier = useWizard(({ catalog }) => findEnabledProFeature(facts.path, catalog.minor)?.tier)
+interface SettingField {
+  /** How the form presents the setting, such as its title and help text. */
+  readonly entry: FieldEntry
+  /** What the chart says about the setting, such as its path and type. */
+  readonly setting: ChartSetting
+}
+
+type ForwardedProps = Pick<
+  FieldFrameProps,
+  'id' | 'suggestedFix' | 'hasSeveralInputs' | 'isFullWidth' | 'isTextArea' | 'children'
+>
+
+interface SettingFrameProps extends SettingField, ForwardedProps {
+  readonly error: string | null
+  readonly onReset: () => void
+}
+
+export function SettingFrame({
+  entry,
+  setting,
+  error,
+  onReset,
+  ...forwardedProps
+}: SettingFrameProps): React.JSX.Element {
+  const { tableCell } = use(FieldLayoutContext)
+  const [isLongHelpOpen, setLongHelpOpen] = useState(false)
+  const status = useDeepEqualSelector((state) => readFieldStatus({ entry, setting }, state))
+  const toggleLongHelp = (): void => setLongHelpOpen(!isLongHelpOpen)
+  const hasSomethingToReset = status.isOverridden || error !== null
+  return (
+    <FieldFrame
+      {...forwardedProps}
+      anchors={status.anchors}
+      path={setting.path}
+      title={entry.title}
+      help={entry.help}
+      error={error}
+      was={status.runningValue}
+      inUse={status.hostRequirements}
+      onHelp={toggleLongHelp}
+      actionButtons={
+        <>
+          {!tableCell && (
+            <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
+          )}
+          {hasSomethingToReset && <ResetButton entry={entry} setting={setting} onReset={onReset} />}
+        </>
+      }
+      below={
+        isLongHelpOpen && (
+          <div className={styles['more']}>
+            <LicenceAndDeprecation setting={setting} />
+            <LongHelp path={setting.path} acceptsTemplates={status.acceptsTemplates} />
+          </div>
+        )
+      }
+    />
+  )
+}
+
+function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
+  const { config, view } = state
+  const ownAnchor = getEntryElementId(entry)
+  const acceptsTemplates = entry.isTemplateWhen?.(config, view) ?? false
+  if (entry.lens) {
+    const isOverridden = isEntryChanged(entry, state)
+    return {
+      anchors: [ownAnchor],
+      isOverridden,
+      acceptsTemplates,
+      hostRequirements: null,
+      runningValue: null,
+    }
+  }
+  // A field that also writes other settings shows their findings too.
+  const otherWrittenPaths = entry.listMirroredPaths?.(config, view) ?? []
+  return {
+    anchors: [ownAnchor, ...otherWrittenPaths],
+    isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
+    acceptsTemplates,
+    hostRequirements: findHostRequirements({ entry, setting }, view),
+    runningValue: describeRunningValue(state, (anyState) => summariseEntry(entry, anyState)),
+  }
+}
+
+/** Returns null for a switch that is off, and for any other setting that the user has not set. */
+function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
+  const { hostRequirementText } = entry
+  const { path, type } = setting
+  const isSwitch = type === 'boolean' || type === 'string|boolean'
+  if (isSwitch) {
+    const effectiveValue = getAtPath(view.effective, path)
+    const isOn = effectiveValue === true || effectiveValue === 'true'
+    return isOn ? { hostRequirementText, turnOffEdits: [{ op: 'set', path, value: false }] } : null
+  }
+  const overriddenValue = getAtPath(view.minimalOverrides, path)
+  if (overriddenValue === undefined) return null
+  // The edits serve to find the RBAC permissions that a setting adds. A text or number adds none, so it needs
+  // no edits.
+  const canAddPermissions = typeof overriddenValue === 'object'
+  return { hostRequirementText, turnOffEdits: canAddPermissions ? [{ op: 'unset', path }] : [] }
+}
+
+interface LongHelpButtonProps {
+  readonly fieldTitle: string
+  readonly isOpen: boolean
+  readonly onClick: () => void
+}
+
+function LongHelpButton({ fieldTitle, isOpen, onClick }: LongHelpButtonProps): React.JSX.Element {
+  const label = formMessages.moreAbout(fieldTitle)
+  return (
+    <IconButton
+      icon="info"
+      tabIndex={-1}
+      label={label}
+      title={`${label} (F1)`}
+      aria-keyshortcuts="F1"
+      aria-expanded={isOpen}
+      onClick={onClick}
+    />
+  )
+}
+
+function LicenceAndDeprecation({ setting }: Pick<SettingField, 'setting'>): React.JSX.Element {
+  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(setting.path, catalog.minor)?.tier)
+  const needsLicence = licenceTier !== undefined || setting.needsLicence
   return (
     <>
-      {(tier !== undefined || facts.needsLicence) && (
-        <p>{tier ? describeTier(tier) : messages.needsPlatform()}</p>
-      )}
-      {facts.isDeprecated && (
+      {needsLicence && <p>{licenceTier ? describeTier(licenceTier) : formMessages.needsPlatform()}</p>}
+      {setting.isDeprecated && (
         <span className={styles['tags']}>
-          <Tag tone="deprecated">{messages.deprecated()}</Tag>
+          <Tag tone="deprecated">{formMessages.deprecated()}</Tag>
         </span>
       )}
     </>
   )
 }
 
-interface ValueFieldProps {
-  /** Id of the control. */
-  readonly id: string
-  readonly entry: FieldEntry
-  readonly facts: ChartSetting
-  readonly error: string | null
-  readonly correction?: SuggestedValue | undefined
-  readonly onReset: () => void
-  readonly group?: boolean
-  readonly wide?: boolean
-  readonly isBox?: boolean
-  readonly children: React.ReactNode
-}
-
 /**
- * Returns what a setting needs from the host and the edits that turn it `off`; null if it is not in use. A
- * switch is in use if it is on, any other field if it is set. Only switches, lists and maps add permissions.
+ * Resets a field to its default. In a step, it is hidden if that would cause an error or warning, or if a
+ * finding at the field offers its own fix.
  */
-function describeUsage(
-  { hostRequirementText, lens }: FieldEntry,
-  { path, type }: ChartSetting,
-  view: DerivedView,
-): SettingInUse | null {
-  if (lens) return null
-  if (type === 'boolean' || type === 'string|boolean') {
-    const value = getAtPath(view.effective, path)
-    return value === true || value === 'true'
-      ? { needs: hostRequirementText, off: [{ op: 'set', path, value: false }] }
-      : null
-  }
-  const value = getAtPath(view.minimalOverrides, path)
-  if (value === undefined) return null
-  return { needs: hostRequirementText, off: typeof value === 'object' ? [{ op: 'unset', path }] : [] }
-}
-
-const listProblemKeys = (findings: readonly Finding[]): readonly string[] =>
-  findings.flatMap((finding) => (finding.severity === 'info' ? [] : buildStableFindingKey(finding)))
-
-/** The errors and warnings that the configuration would have without the value of a field. */
-function listProblemsAfterReset(entry: FieldEntry, facts: ChartSetting): readonly string[] {
-  const resetConfig = computeConfigAfterAction({
-    type: 'field',
-    edits: (input) => writeField(entry, facts, input, undefined),
-  })
-  return listProblemKeys(deriveConfigView(resetConfig).findings)
-}
-
-/**
- * Resets a field to its default. It is hidden if that would cause a warning, or if a finding at the field
- * offers its own fix.
- */
-function ResetButton({ entry, facts, onReset }: ValueFieldProps): React.JSX.Element | null {
-  // Under "All settings", it is the way to remove any value.
-  const isAlwaysShown = use(StepContext) === 'settings'
+function ResetButton({
+  entry,
+  setting,
+  onReset,
+}: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
+  // Under "All settings", this button is the way to remove any value.
+  const isAlwaysShown = useIsAllSettingsView()
   // The result does not depend on what is typed, so it is computed only once.
-  const [problemsAfterReset] = useState(() => (isAlwaysShown ? [] : listProblemsAfterReset(entry, facts)))
-  const isHarmless = useWizard(({ view }) =>
-    problemsAfterReset.every((key) => listProblemKeys(view.findings).includes(key)),
+  const [problemKeysAfterReset] = useState(() =>
+    isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
   )
-  const hasFix = useFieldFindings([getEntryElementId(entry)]).some(({ fix }) => fix)
-  if (!isHarmless || (hasFix && !isAlwaysShown)) return null
+  const wouldCauseNewProblem = useWizard(({ view }) =>
+    problemKeysAfterReset.some((key) => !listProblemKeys(view.findings).includes(key)),
+  )
+  const hasFindingWithFix = useFieldFindings([getEntryElementId(entry)]).some(({ fix }) => fix)
+  if (!isAlwaysShown && (wouldCauseNewProblem || hasFindingWithFix)) return null
   return (
     <IconButton
       icon="undo"
       // With the keyboard, emptying the field does the same.
       tabIndex={-1}
-      label={messages.resetOf(entry.title)}
+      label={formMessages.resetField(entry.title)}
       onClick={() => runKeepingFocus(onReset)}
     />
   )
 }
 
-export function ValueField(props: ValueFieldProps): React.JSX.Element {
-  const { id, entry, facts, error, correction, group, wide, isBox, children } = props
-  const { tableCell } = use(FieldLayoutContext)
-  const [showsLongHelp, setShowsLongHelp] = useState(false)
-  // `mirrors` are the other settings that the field writes too. `was` is the running value, if it differs.
-  const { anchors, isSet, isTemplated, was, inUse } = useDeepEqualSelector((state) => ({
-    anchors: [
-      getEntryElementId(entry),
-      ...((!entry.lens && entry.listMirroredPaths?.(state.config, state.view)) || []),
-    ],
-    isSet: entry.lens
-      ? isEntryChanged(entry, state)
-      : getAtPath(state.view.minimalOverrides, facts.path) !== undefined,
-    inUse: describeUsage(entry, facts, state.view),
-    isTemplated: entry.isTemplateWhen?.(state.config, state.view) ?? false,
-    was: entry.lens ? null : describeRunningValue(state, (snapshot) => summariseEntry(entry, snapshot)),
-  }))
-  return (
-    <FieldFrame
-      {...{ id, anchors, error, correction, was, inUse, group, wide, isBox }}
-      onHelp={() => setShowsLongHelp(!showsLongHelp)}
-      path={facts.path}
-      title={entry.title}
-      help={entry.help}
-      actions={
-        <>
-          {!tableCell && (
-            <IconButton
-              icon="info"
-              tabIndex={-1}
-              label={messages.moreAbout(entry.title)}
-              title={`${messages.moreAbout(entry.title)} (F1)`}
-              aria-keyshortcuts="F1"
-              aria-expanded={showsLongHelp}
-              onClick={() => setShowsLongHelp(!showsLongHelp)}
-            />
-          )}
-          {(isSet || error !== null) && <ResetButton {...props} />}
-        </>
-      }
-      below={
-        showsLongHelp && (
-          <div className={styles['more']}>
-            <FieldTags facts={facts} />
-            <LongHelp path={facts.path} isTemplated={isTemplated} />
-          </div>
-        )
-      }
-    >
-      {children}
-    </FieldFrame>
-  )
+function listProblemKeysAfterReset({ entry, setting }: SettingField): readonly string[] {
+  const configAfterReset = computeConfigAfterAction({
+    type: 'field',
+    edits: (state) => writeField(entry, setting, state, undefined),
+  })
+  return listProblemKeys(deriveConfigView(configAfterReset).findings)
+}
+
+/** Returns a key for each error and warning. */
+function listProblemKeys(findings: readonly Finding[]): readonly string[] {
+  return findings.filter(({ severity }) => severity !== 'info').map(buildStableFindingKey)
 }

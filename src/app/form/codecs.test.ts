@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Json } from '../../core/index.ts'
-import { createChoiceCodec, createTextCodec } from './codecs.ts'
+import { createOptionCodec } from './codecs.ts'
+import { createTextCodec } from './text-codec.ts'
 import { createYamlCodec } from './yaml-codec.ts'
 
 const value = (read: { success: boolean; data?: Json | undefined }): unknown =>
@@ -21,14 +22,18 @@ test.each([
   ['integer', undefined, '1.5', 'refused'],
   ['integer', undefined, 'three', 'refused'],
 ] as const)('text of type %s, format %s: %j means %j', (type, format, text, expected) => {
-  expect(value(createTextCodec({ type }, format).schema.safeParse(text))).toBe(expected)
+  expect(value(createTextCodec({ type }, format).contentParser.safeParse(text))).toBe(expected)
 })
 
 test('rejects text that violates the schema', () => {
-  expect(createTextCodec({ type: 'string', pattern: '^a' }, undefined).schema.safeParse('b')).toMatchObject({
+  expect(
+    createTextCodec({ type: 'string', pattern: '^a' }, undefined).contentParser.safeParse('b'),
+  ).toMatchObject({
     success: false,
   })
-  expect(createTextCodec({ type: 'string', minLength: 3 }, undefined).schema.safeParse('b')).toMatchObject({
+  expect(
+    createTextCodec({ type: 'string', minLength: 3 }, undefined).contentParser.safeParse('b'),
+  ).toMatchObject({
     success: false,
   })
 })
@@ -42,17 +47,20 @@ test.each([
   ['object', '# nothing yet', 'unset'],
   ['any', 'true', true],
 ] as const)('YAML of type %s: %j means %j', (type, text, expected) => {
-  expect(value(createYamlCodec({ type }).schema.safeParse(text))).toEqual(expected)
+  expect(value(createYamlCodec({ type }).contentParser.safeParse(text))).toEqual(expected)
 })
 
 test('reports the line of a YAML error', () => {
-  expect(createYamlCodec({ type: 'object' }).schema.safeParse('a: 1\nb: [').error?.issues).toMatchObject([
-    { params: { line: expect.any(Number) } },
-  ])
+  expect(
+    createYamlCodec({ type: 'object' }).contentParser.safeParse('a: 1\nb: [').error?.issues,
+  ).toMatchObject([{ params: { line: expect.any(Number) } }])
 })
 
 test('deletes a default with null in YAML', () => {
-  expect(createYamlCodec({ type: 'object' }).schema.safeParse('null')).toEqual({ success: true, data: null })
+  expect(createYamlCodec({ type: 'object' }).contentParser.safeParse('null')).toEqual({
+    success: true,
+    data: null,
+  })
 })
 
 const word = fc.constantFrom(
@@ -84,18 +92,18 @@ test('reads back YAML that it wrote', () => {
   fc.assert(
     fc.property(fc.dictionary(word, json, { minKeys: 1, noNullPrototype: true }), (map) => {
       const codec = createYamlCodec({ type: 'object' })
-      expect(codec.schema.safeParse(codec.write(map))).toEqual({ success: true, data: map })
+      expect(codec.contentParser.safeParse(codec.toContent(map))).toEqual({ success: true, data: map })
     }),
     { numRuns: 50 },
   )
 })
 
 test('shows the default of a choice and supports booleans', () => {
-  const codec = createChoiceCodec({ type: 'string|boolean', default: 'auto' })
-  expect(codec.write(undefined)).toBe('auto')
-  expect(codec.write(false)).toBe('false')
-  expect(codec.schema.safeParse('true')).toEqual({ success: true, data: true })
-  expect(codec.schema.safeParse('auto')).toEqual({ success: true, data: 'auto' })
+  const codec = createOptionCodec({ type: 'string|boolean', default: 'auto' })
+  expect(codec.toContent(undefined)).toBe('auto')
+  expect(codec.toContent(false)).toBe('false')
+  expect(codec.contentParser.safeParse('true')).toEqual({ success: true, data: true })
+  expect(codec.contentParser.safeParse('auto')).toEqual({ success: true, data: 'auto' })
 })
 
 test.each([
@@ -106,6 +114,7 @@ test.each([
   ['size', 'large', 'Enter a size, such as 10Gi.'],
 ])('the hint for a quantity fits %s', (key, text, message) =>
   expect(
-    createTextCodec({ type: 'string', path: ['a', key] }, 'quantity').schema.safeParse(text).error?.issues,
+    createTextCodec({ type: 'string', path: ['a', key] }, 'quantity').contentParser.safeParse(text).error
+      ?.issues,
   ).toMatchObject([{ message }]),
 )

@@ -3,7 +3,7 @@ import { createContext } from 'react'
 // The React context with which a table or a row of the form tells the fields inside it how they are laid out.
 
 /** The place of a field in a table, or side by side with other fields. */
-interface FieldCell {
+export interface FieldCell {
   readonly rowTitle: string
   /** The element below the row in which the field shows its errors and findings. */
   readonly findingsContainer: HTMLElement | null

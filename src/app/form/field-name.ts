@@ -1,11 +1,18 @@
-/** Characters that react-hook-form treats as structure, our separator, and the escape character. */
-const specialCharacters = /[.,[\]"'/~]/g
-
-const escapeKey = (key: string): string =>
-  key.replaceAll(specialCharacters, (character) => `~${character.charCodeAt(0).toString(16)}`)
+/**
+ * Matches the characters that react-hook-form treats as structure (`.,[]"'`), the `/` with which keys are
+ * joined here, and the `~` that starts an escape.
+ */
+const specialCharacterPattern = /[.,[\]"'/~]/g
 
 /**
  * Converts the path of a setting to a field name for react-hook-form, which would split names at dots.
- * Different paths get different names.
+ * Different paths get different names: `['labels', 'a.b']` becomes `labels/a~2eb`.
  */
-export const toFormFieldName = (path: readonly string[]): string => path.map(escapeKey).join('/')
+export function toFormFieldName(path: readonly string[]): string {
+  return path.map(escapeKey).join('/')
+}
+
+/** Replaces each special character with `~` and its hexadecimal code. */
+function escapeKey(key: string): string {
+  return key.replaceAll(specialCharacterPattern, (character) => `~${character.charCodeAt(0).toString(16)}`)
+}

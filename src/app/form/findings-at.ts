@@ -7,86 +7,123 @@ import type { WizardState } from '../base/state/store.ts'
 // dotted path of its setting.
 
 /**
- * Anchor for findings whose field is hidden. They are shown at the end of the step, where they move no
+ * The anchor for findings whose field is hidden. They are shown at the end of the step, where they move no
  * control.
  */
 export const endOfStepAnchor = 'end'
+
+/** Stands in for the ID of a step in the view "All settings", which lists every setting of the chart. */
+export const allSettingsViewId = 'settings'
+
+/**
+ * Notes (findings of severity `info`) appear only on the findings page, except the note of this rule. It
+ * advises against the value of its field.
+ */
+const noteRuleShownAtField = 'priorityclass-system'
 
 interface PlacedFinding {
   readonly finding: Finding
   readonly anchor: string
 }
 
-/** A key for a finding that, unlike its message, stays the same while the user edits the value. */
-export const buildStableFindingKey = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
-
-/**
- * Whether to show a finding at its field. Notes appear only on the findings page, except one that advises
- * against the field's value.
- */
-const isShownAtField = ({ severity, rule }: Finding): boolean =>
-  severity !== 'info' || rule === 'priorityclass-system'
-
-/**
- * Assigns each error and warning of a step to one field. A finding about several fields stays where it was
- * before. A new one appears at the field that is being edited, or else at its first field, which is the most
- * relevant.
- */
-export function placeFindings(
-  state: WizardState,
-  step: string,
-  anchorInUse: string | null,
-  previousPlacement: readonly PlacedFinding[] = [],
-): readonly PlacedFinding[] {
-  const { findings, nodeShortage } = state.view
-  return findings.flatMap((finding) => {
-    // An open finding means that a value must be filled in, for which the field shows its own hint.
-    if (!isShownAtField(finding) || finding.isValueToFill) return []
-    // If more nodes would help (`needed` is set), the row "Available nodes" shows the finding.
-    const hasNodesRow = step === 'high-availability' && nodeShortage?.needed != null
-    if (hasNodesRow && finding.rule === missingNodesRuleId) return []
-    const anchors = findVisibleFields(finding, state)
-      .filter((field) => field.stepId === step)
-      .map((field) => field.anchor)
-    const preferredAnchor =
-      previousPlacement.find(
-        (placed) => buildStableFindingKey(placed.finding) === buildStableFindingKey(finding),
-      )?.anchor ?? anchorInUse
-    const anchor = anchors.find((candidate) => candidate === preferredAnchor) ?? anchors[0]
-    if (anchor !== undefined) return { finding, anchor }
-    // No field of the finding is visible. If it still belongs to this step, it goes to the end.
-    return finding.paths.length > 0 && findStepForFinding(finding, state) === step
-      ? { finding, anchor: endOfStepAnchor }
-      : []
-  })
-}
-
-let cache: { view: WizardState['view']; step: string; placed: readonly PlacedFinding[] } | undefined
-
-/** The places of the findings in the current step, computed once for all of its fields. */
-export function getStepFindings(state: WizardState, step: string): readonly PlacedFinding[] {
-  if (cache?.view !== state.view || cache.step !== step) {
-    const previousPlacement = cache?.step === step ? cache.placed : []
-    const placed = placeFindings(state, step, useLastFocusedField.getState().rowAnchor, previousPlacement)
-    cache = { view: state.view, step, placed }
-  }
-  return cache.placed
+interface StepPlacement {
+  readonly view: WizardState['view']
+  readonly stepId: string
+  readonly placedFindings: readonly PlacedFinding[]
 }
 
 /**
- * The findings to show at the fields with these anchors. Under "All settings", a finding is shown at each of
- * its fields.
+ * All fields of a step ask for the same placement, so it is computed only once for each view. The next one
+ * starts from it.
+ */
+let lastPlacement: StepPlacement | undefined
+
+/**
+ * Lists the findings to show at the fields with these anchors. In a step, a finding appears at one field.
+ * Under "All settings", it appears at each of its fields.
  */
 export function listFieldFindings(
   state: WizardState,
   anchors: readonly string[],
-  step: string,
+  stepId: string,
 ): readonly Finding[] {
-  if (step === 'settings')
-    return state.view.findings.filter(({ paths }) =>
-      paths.some((path) => anchors.some((anchor) => `${path.join('.')}.`.startsWith(`${anchor}.`))),
-    )
-  return getStepFindings(state, step).flatMap(({ finding, anchor }) =>
-    anchors.includes(anchor) ? finding : [],
-  )
+  if (stepId === allSettingsViewId) {
+    return state.view.findings.filter((finding) => anchors.some((anchor) => concernsSetting(finding, anchor)))
+  }
+  const placedHere = listPlacedFindings(state, stepId).filter(({ anchor }) => anchors.includes(anchor))
+  return placedHere.map(({ finding }) => finding)
+}
+
+/** Whether a finding is about this setting, or about one inside it. */
+function concernsSetting(finding: Finding, settingPath: string): boolean {
+  return finding.paths.some((path) => {
+    const findingPath = path.join('.')
+    return findingPath === settingPath || findingPath.startsWith(`${settingPath}.`)
+  })
+}
+
+/** Lists the findings that a step shows, each with its anchor. The result is cached. */
+export function listPlacedFindings(state: WizardState, stepId: string): readonly PlacedFinding[] {
+  const lastPlacementOfStep = lastPlacement?.stepId === stepId ? lastPlacement : undefined
+  if (lastPlacementOfStep?.view === state.view) return lastPlacementOfStep.placedFindings
+  const focusedAnchor = useLastFocusedField.getState().rowAnchor
+  const placedFindings = placeFindings(state, stepId, focusedAnchor, lastPlacementOfStep?.placedFindings)
+  lastPlacement = { view: state.view, stepId, placedFindings }
+  return placedFindings
+}
+
+/**
+ * Assigns each finding of a step to one field. A finding about several fields stays where it was before. A
+ * new one appears at the focused field, or else at its first field, which is the most relevant.
+ */
+export function placeFindings(
+  state: WizardState,
+  stepId: string,
+  focusedAnchor: string | null,
+  earlierPlacedFindings: readonly PlacedFinding[] = [],
+): readonly PlacedFinding[] {
+  const placedFindings: PlacedFinding[] = []
+  for (const finding of state.view.findings) {
+    if (isShownElsewhere(finding, stepId, state)) continue
+    const preferredAnchor = findEarlierAnchor(finding, earlierPlacedFindings) ?? focusedAnchor
+    const possibleAnchors = listPossibleAnchors(finding, stepId, state)
+    const anchor = possibleAnchors.find((candidate) => candidate === preferredAnchor) ?? possibleAnchors[0]
+    if (anchor !== undefined) placedFindings.push({ finding, anchor })
+  }
+  return placedFindings
+}
+
+function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardState): boolean {
+  const isOnlyOnFindingsPage = finding.severity === 'info' && finding.rule !== noteRuleShownAtField
+  if (isOnlyOnFindingsPage) return true
+  // A field whose value must still be filled in shows its own hint.
+  if (finding.isValueToFill) return true
+  // If more nodes would help, the row "Available nodes" reports that they are missing.
+  const neededNodeCount = view.nodeShortage?.needed ?? null
+  const hasAvailableNodesRow = stepId === 'high-availability' && neededNodeCount !== null
+  return hasAvailableNodesRow && finding.rule === missingNodesRuleId
+}
+
+function findEarlierAnchor(
+  finding: Finding,
+  earlierPlacedFindings: readonly PlacedFinding[],
+): string | undefined {
+  const key = buildStableFindingKey(finding)
+  return earlierPlacedFindings.find((earlier) => buildStableFindingKey(earlier.finding) === key)?.anchor
+}
+
+/**
+ * Lists the anchors of a finding's visible fields in a step. If there are none, but the finding belongs to
+ * that step, it can go to the end.
+ */
+function listPossibleAnchors(finding: Finding, stepId: string, state: WizardState): readonly string[] {
+  const fieldsInStep = findVisibleFields(finding, state).filter((field) => field.stepId === stepId)
+  if (fieldsInStep.length > 0) return fieldsInStep.map((field) => field.anchor)
+  const belongsToStep = finding.paths.length > 0 && findStepForFinding(finding, state) === stepId
+  return belongsToStep ? [endOfStepAnchor] : []
+}
+
+/** Builds a key for a finding that, unlike its message, stays the same while the user edits the value. */
+export function buildStableFindingKey({ rule, paths }: Finding): string {
+  return `${rule} ${paths[0]?.join('.')}`
 }

@@ -1,27 +1,29 @@
 import { useEffect, useRef, useState } from 'react'
 import { useDeepEqualSelector } from '../base/state/store.ts'
-import { buildStableFindingKey, getStepFindings } from './findings-at.ts'
+import { buildStableFindingKey, listPlacedFindings } from './findings-at.ts'
 
 /**
- * Returns the text of the warnings that have just appeared on a step, so that a screen reader announces each
+ * Returns the text of the findings that have just appeared on a step, so that a screen reader announces each
  * once.
  */
-export function useNewWarningsText(step: string): string {
-  const warnings = useDeepEqualSelector((state) =>
-    getStepFindings(state, step).map(({ finding }) => ({
+export function useNewFindingsAnnouncement(stepId: string): string {
+  // The selector returns the same array while its content is equal, so the effect runs only for a real
+  // change.
+  const shownFindings = useDeepEqualSelector((state) =>
+    listPlacedFindings(state, stepId).map(({ finding }) => ({
       key: buildStableFindingKey(finding),
       text: `${finding.title}. ${finding.message}`,
     })),
   )
-  // Null at the first render, whose warnings are not announced.
-  const knownKeys = useRef<ReadonlySet<string> | null>(null)
+  // This is null at the first render, whose findings are not announced.
+  const knownKeysRef = useRef<ReadonlySet<string> | null>(null)
   const [announcement, setAnnouncement] = useState('')
   useEffect(() => {
-    const previousKeys = knownKeys.current
-    knownKeys.current = new Set(warnings.map(({ key }) => key))
+    const previousKeys = knownKeysRef.current
+    knownKeysRef.current = new Set(shownFindings.map(({ key }) => key))
     if (previousKeys === null) return
-    const newWarnings = warnings.filter(({ key }) => !previousKeys.has(key))
-    setAnnouncement(newWarnings.map(({ text }) => text).join(' '))
-  }, [warnings])
+    const newFindings = shownFindings.filter(({ key }) => !previousKeys.has(key))
+    setAnnouncement(newFindings.map(({ text }) => text).join(' '))
+  }, [shownFindings])
   return announcement
 }

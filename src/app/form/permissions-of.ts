@@ -8,11 +8,13 @@ import type { Edit, Config } from '../../core/config.ts'
  */
 export function describeAddedPermissions(
   config: Config,
-  version: LoadedChart,
-  editsToTurnOff: readonly Edit[],
+  chart: LoadedChart,
+  turnOffEdits: readonly Edit[],
 ): string {
-  const before = renderConfig(apply(config, { edits: editsToTurnOff }), version).renderResult
-  const after = renderConfig(config, version).renderResult
-  if (!before?.ok || !after?.ok) return ''
-  return describePermissions(listAddedPermissions(before.manifests, after.manifests), version.catalog)
+  const configWithoutSetting = apply(config, { edits: turnOffEdits })
+  const withoutSetting = renderConfig(configWithoutSetting, chart).renderResult
+  const withSetting = renderConfig(config, chart).renderResult
+  if (!withoutSetting?.ok || !withSetting?.ok) return ''
+  const addedPermissions = listAddedPermissions(withoutSetting.manifests, withSetting.manifests)
+  return describePermissions(addedPermissions, chart.catalog)
 }

@@ -3,18 +3,17 @@ import type { Json, JsonObject } from '../../core/index.ts'
 import { discardStaleInputs, fieldEdits, pageForm } from '../base/form/form.ts'
 import { textFields, type TextFieldName } from '../base/form/text-fields.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { createSettingSource } from './use-setting.ts'
+import { createUnmountedSettingField } from './setting-field.ts'
 
-// Invalid text in a form field is not part of the config, so the tab saves it separately. This file puts it
-// back into the form after a reload.
+// Invalid text in a form field is not part of the config, so the browser tab saves it separately. This file
+// puts it back into the form after a reload.
 
-/**
- * One saved field: the typed `content` (a text or rows of cells), the `value` that the config had at the
- * time, and the `reminder` that describes the error.
- */
 const savedInputSchema = z.object({
+  /** What the user typed: a text, or rows of cells. */
   content: z.union([z.string(), z.array(z.looseObject({ cells: z.array(z.string()) }))]),
+  /** The value that the config had at the time. */
   value: z.optional(z.custom<Json>()),
+  /** Describes the error and its field. */
   reminder: z.object({
     title: z.string(),
     message: z.string(),
@@ -24,26 +23,38 @@ const savedInputSchema = z.object({
   }),
 })
 
-export function restoreInputs(inputs: JsonObject): void {
-  for (const [name, input] of Object.entries(inputs)) {
-    const { data } = savedInputSchema.safeParse(input)
-    if (!data) continue
-    const { title, message, suggestion, step, path } = data.reminder
-    // A field with a path edits a chart setting. Any other is a text field such as the release name, and is
-    // skipped if this version of the page has none of that name.
-    const field = path
-      ? { ...createSettingSource(name, path, step), title: () => title }
-      : textFields[name as TextFieldName]
-    if (!field?.read) continue
-    fieldEdits.set(name, {
-      field,
-      isWritten: false,
-      suggestion,
-      baseline: { value: data.value, chart: getWizardState().config.chart },
-    })
-    pageForm.register(name)
-    pageForm.setValue(name, data.content, { shouldTouch: true })
-    pageForm.setError(name, { message })
+type SavedInput = z.infer<typeof savedInputSchema>
+
+export function restoreInputs(savedInputsByFieldName: JsonObject): void {
+  for (const [fieldName, savedJson] of Object.entries(savedInputsByFieldName)) {
+    const parseResult = savedInputSchema.safeParse(savedJson)
+    if (parseResult.success) restoreInput(fieldName, parseResult.data)
   }
   discardStaleInputs()
+}
+
+/** Recreates the state that the form had after the user typed the invalid input and left the field. */
+function restoreInput(fieldName: string, savedInput: SavedInput): void {
+  const { content: typedContent, value: configValue, reminder: savedError } = savedInput
+  const field = findField(fieldName, savedError)
+  if (!field) return
+  fieldEdits.set(fieldName, {
+    field,
+    isWritten: false,
+    suggestion: savedError.suggestion,
+    baseline: { value: configValue, chart: getWizardState().config.chart },
+  })
+  pageForm.register(fieldName)
+  pageForm.setValue(fieldName, typedContent, { shouldTouch: true })
+  pageForm.setError(fieldName, { message: savedError.message })
+}
+
+/**
+ * A field with a path edits a chart setting. Any other is a text field such as the release name, and is null
+ * if this version of the page has none of that name.
+ */
+function findField(fieldName: string, { title, step, path }: SavedInput['reminder']) {
+  if (path) return { ...createUnmountedSettingField(fieldName, path, step), title: () => title }
+  const isKnownTextField = Object.hasOwn(textFields, fieldName)
+  return isKnownTextField ? textFields[fieldName as TextFieldName] : null
 }

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import type { ChartSetting, Json } from '../../core/index.ts'
 import type { RowShape } from '../../wizard/form/row-shape.ts'
 import { findRowShape } from '../../wizard/form/rows.ts'
-import { fitsRows, type EditableRow, createRowsCodec } from './rows-codec.ts'
+import type { EditableRow } from './row-cells.ts'
+import { createRowsCodec } from './rows-codec.ts'
+import { canShowAsRows } from './rows-fit.ts'
 
 function shape(key: string, type: ChartSetting['type'], of: ChartSetting['type'] = 'any'): RowShape {
   const found = findRowShape({ path: ['a', key], type, itemType: of })
@@ -19,14 +21,14 @@ const shapes = {
 }
 
 function read(name: keyof typeof shapes, rows: readonly EditableRow[], fallback?: Json): Json | undefined {
-  const reading = createRowsCodec(shapes[name], fallback).schema.safeParse(rows)
+  const reading = createRowsCodec(shapes[name], fallback).contentParser.safeParse(rows)
   return reading.success ? reading.data : reading.error.issues[0]?.message
 }
 const rowsOf = (
   name: keyof typeof shapes,
   value: Json | undefined,
   fallback?: Json,
-): readonly EditableRow[] => createRowsCodec(shapes[name], fallback).write(value)
+): readonly EditableRow[] => createRowsCodec(shapes[name], fallback).toContent(value)
 const edit = (
   rows: readonly EditableRow[],
   at: number,
@@ -112,7 +114,7 @@ test.each<[keyof typeof shapes, Json]>([
   ['map', { a: null }],
   ['list', null],
 ])('%s cannot show %j', (name, value) => {
-  expect(fitsRows(shapes[name], value, undefined)).toBe(false)
+  expect(canShowAsRows(shapes[name], value, undefined)).toBe(false)
 })
 
 const fromSecret = { name: 'TOKEN', valueFrom: { secretKeyRef: { name: 'api', key: 'token' } } }
@@ -125,7 +127,7 @@ const typedEnv = (...rows: string[][]) =>
 test('takes a variable from a Secret, and writes it before the one that refers to it', () => {
   const url = { name: 'URL', value: 'https://$(TOKEN)@api' }
   expect(typedEnv([url.name, url.value, ''], ['TOKEN', ' api/token', 'secret'])).toEqual([fromSecret, url])
-  expect(fitsRows(shapes.env, [fromSecret], [])).toBe(true)
+  expect(canShowAsRows(shapes.env, [fromSecret], [])).toBe(true)
   expect(read('env', edit(rowsOf('env', [fromSecret]), 0, 0, 'KEY'))).toEqual([
     { ...fromSecret, name: 'KEY' },
   ])
@@ -141,7 +143,7 @@ test.each(['', 'api', 'api/', 'API/token', 'api/a b', 'a/b/c'])(
 
 test('leaves an optional Secret to the YAML box', () => {
   const secretKeyRef = { ...fromSecret.valueFrom.secretKeyRef, optional: true }
-  expect(fitsRows(shapes.env, [{ name: 'A', valueFrom: { secretKeyRef } }], [])).toBe(false)
+  expect(canShowAsRows(shapes.env, [{ name: 'A', valueFrom: { secretKeyRef } }], [])).toBe(false)
 })
 
 test.each([
@@ -170,5 +172,5 @@ test('a mount has a row, unless it has more than a row can show', () => {
   ])
   expect(read('mounts', [{ cells: ['tls', '', '', ''] }])).toBe('The mount path is missing.')
   for (const more of [{ mountPropagation: 'None' }, { subPathExpr: '$(POD)' }, { readOnly: 'true' }])
-    expect(fitsRows(shapes.mounts, [{ ...mount, ...more }], [])).toBe(false)
+    expect(canShowAsRows(shapes.mounts, [{ ...mount, ...more }], [])).toBe(false)
 })

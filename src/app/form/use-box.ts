@@ -1,36 +1,50 @@
 import { useLayoutEffect, useState } from 'react'
 import { runAfterMouseRelease } from '../base/loading/when-released.ts'
-import type { BoxKind } from './control-kind.ts'
+import type { TextAreaKind } from './control-kind.ts'
 
-// A form control is replaced by a text area (a "box") if the value is too complex for it. This hook delays
-// that switch while the user is typing.
-
-const isFocusInField = (controlId: string): boolean =>
-  document.getElementById(controlId)?.closest('[data-path]')?.contains(document.activeElement) ?? false
-
-const isFocusInEditor = (): boolean => Boolean(document.activeElement?.closest('[data-values-editor]'))
+// A form control is replaced by a text area if the value is too complex for it. This hook delays that change,
+// and the change back, while the user is typing.
 
 /**
- * Returns the box to show, or null for the usual control. It waits because a value in the editor may be half
- * typed, and a field must not be replaced under the cursor.
+ * Returns the text area to show now, or null for the usual control. It follows `neededTextArea` as soon as
+ * that does not disturb the user.
  */
-export function useFallbackBox(neededBox: BoxKind | null, controlId: string): BoxKind | null {
-  const [box, setBox] = useState(neededBox)
+export function useTextAreaAfterTyping(
+  neededTextArea: TextAreaKind | null,
+  controlId: string,
+): TextAreaKind | null {
+  const [shownTextArea, setShownTextArea] = useState(neededTextArea)
   useLayoutEffect(() => {
-    if (box === neededBox) return undefined
-    let isLatest = true
-    const switchUnlessTyping = (): void => {
-      const mustWait = neededBox === null ? isFocusInField(controlId) : isFocusInEditor()
-      if (isLatest && !mustWait) setBox(neededBox)
+    if (shownTextArea === neededTextArea) return undefined
+    let isCancelled = false
+    const changeUnlessTyping = (): void => {
+      if (!isCancelled && !shouldDelayChange(neededTextArea, controlId)) setShownTextArea(neededTextArea)
     }
-    // The next element has the focus only after the event.
-    const onLeave = (): void => runAfterMouseRelease(() => setTimeout(switchUnlessTyping, 0))
-    switchUnlessTyping()
-    document.addEventListener('focusout', onLeave)
+    // Wait for the end of a click, whose target must not move, and until the next element has the focus.
+    const handleFocusOut = (): void => runAfterMouseRelease(() => setTimeout(changeUnlessTyping, 0))
+    changeUnlessTyping()
+    document.addEventListener('focusout', handleFocusOut)
     return () => {
-      isLatest = false
-      document.removeEventListener('focusout', onLeave)
+      isCancelled = true
+      document.removeEventListener('focusout', handleFocusOut)
     }
-  }, [box, neededBox, controlId])
-  return box
+  }, [shownTextArea, neededTextArea, controlId])
+  return shownTextArea
+}
+
+function shouldDelayChange(neededTextArea: TextAreaKind | null, controlId: string): boolean {
+  // A text area must not be replaced under the cursor.
+  const isReturningToUsualControl = neededTextArea === null
+  if (isReturningToUsualControl) return isFocusInField(controlId)
+  // In the editor for the values file, a value may look complex only because it is half typed.
+  return isFocusInValuesEditor()
+}
+
+function isFocusInField(controlId: string): boolean {
+  const fieldElement = document.getElementById(controlId)?.closest('[data-path]')
+  return fieldElement?.contains(document.activeElement) ?? false
+}
+
+function isFocusInValuesEditor(): boolean {
+  return Boolean(document.activeElement?.closest('[data-values-editor]'))
 }

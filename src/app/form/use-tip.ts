@@ -8,52 +8,70 @@ import { useEffect, useRef, useState } from 'react'
  */
 const keyboardFocusSelector = ':is(button, select, [type=radio], [type=checkbox]):focus-visible'
 
-interface TooltipState {
-  /** The place of the tag while its tip is shown; otherwise null. */
-  readonly box: DOMRect | null
-  readonly props: React.ComponentProps<'span'>
+interface TagTooltip {
+  /** The tooltip is positioned by these bounds of its tag. They are null while it is closed. */
+  readonly tooltipPosition: DOMRect | null
+  /** Spread these props on the tag. */
+  readonly tagProps: React.ComponentProps<'span'>
 }
 
 /**
- * The tooltip is shown on hover, and when the tag's control has the keyboard focus. The tag itself is not a
- * tab stop.
+ * The tooltip is open on hover, and while the control that the tag belongs to has the keyboard focus. The tag
+ * itself is not a tab stop.
  */
-export function useTagTooltip(): TooltipState {
-  const tag = useRef<HTMLSpanElement>(null)
-  const [box, setBox] = useState<DOMRect | null>(null)
+export function useTagTooltip(): TagTooltip {
+  const tagRef = useRef<HTMLSpanElement>(null)
+  const [tooltipPosition, setTooltipPosition] = useState<DOMRect | null>(null)
   useEffect(() => {
-    const element = tag.current
-    if (!element) return undefined
-    // The button, table row or form row that the tag belongs to.
-    const owner = element.closest('button, tr, [data-path]')
-    const show = (isShown: boolean): void => {
-      const rect = isShown ? element.getBoundingClientRect() : null
-      // A tag is hidden, and has no width, if its section already shows one.
-      setBox(rect?.width ? rect : null)
-    }
-    const updateVisibility = (): void =>
-      show(
-        Boolean(
-          element.matches(':hover') ||
-          owner?.matches(keyboardFocusSelector) ||
-          owner?.querySelector(keyboardFocusSelector),
-        ),
-      )
-    const cleanup = new AbortController()
-    const options = { signal: cleanup.signal, capture: true }
-    owner?.addEventListener('focusin', updateVisibility, options)
-    owner?.addEventListener('focusout', () => show(false), options)
-    document.addEventListener('scroll', updateVisibility, options)
-    document.addEventListener('keydown', ({ key }) => key === 'Escape' && show(false), options)
-    return () => cleanup.abort()
+    if (!tagRef.current) return undefined
+    return watchFocusAndScrolling(tagRef.current, setTooltipPosition)
   }, [])
   return {
-    box,
-    props: {
-      ref: tag,
+    tooltipPosition,
+    tagProps: {
+      ref: tagRef,
       // A tag that appears under the pointer gets no `mouseenter` event.
-      onMouseMove: ({ currentTarget }) => setBox(box ?? currentTarget.getBoundingClientRect()),
-      onMouseLeave: () => setBox(null),
+      onMouseMove: ({ currentTarget }) =>
+        setTooltipPosition(tooltipPosition ?? currentTarget.getBoundingClientRect()),
+      onMouseLeave: () => setTooltipPosition(null),
     },
   }
+}
+
+/**
+ * Opens, moves and closes the tooltip as the focus changes, the page scrolls or Escape is pressed. Returns a
+ * function that stops this.
+ */
+function watchFocusAndScrolling(
+  tag: HTMLElement,
+  setPosition: (position: DOMRect | null) => void,
+): () => void {
+  // The tag belongs to a button, a table row or a form row.
+  const owner = tag.closest('button, tr, [data-path]')
+  const closeTooltip = (): void => setPosition(null)
+  const updateTooltip = (): void => {
+    const shouldBeOpen = tag.matches(':hover') || (owner !== null && hasKeyboardFocus(owner))
+    setPosition(shouldBeOpen ? measureVisibleTag(tag) : null)
+  }
+  const closeOnEscape = ({ key }: KeyboardEvent): void => {
+    if (key === 'Escape') closeTooltip()
+  }
+  const abortController = new AbortController()
+  const listenerOptions = { signal: abortController.signal, capture: true }
+  owner?.addEventListener('focusin', updateTooltip, listenerOptions)
+  owner?.addEventListener('focusout', closeTooltip, listenerOptions)
+  document.addEventListener('scroll', updateTooltip, listenerOptions)
+  document.addEventListener('keydown', closeOnEscape, listenerOptions)
+  return () => abortController.abort()
+}
+
+/** Whether the element, or a control inside it, was focused with the keyboard. */
+function hasKeyboardFocus(element: Element): boolean {
+  return element.matches(keyboardFocusSelector) || element.querySelector(keyboardFocusSelector) !== null
+}
+
+/** Returns null for a hidden tag, which has no width. A tag is hidden if its section already shows one. */
+function measureVisibleTag(tag: HTMLElement): DOMRect | null {
+  const bounds = tag.getBoundingClientRect()
+  return bounds.width > 0 ? bounds : null
 }

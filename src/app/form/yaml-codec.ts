@@ -7,7 +7,7 @@ import type { ControlCodec } from './codecs.ts'
 // Converts between the value of a setting and the YAML text in its text area, and checks that the value has
 // the expected type.
 
-const typeSchemas: Readonly<Partial<Record<ChartSetting['type'], z.ZodMiniType<Json, Json>>>> = {
+const schemasByType: Readonly<Partial<Record<ChartSetting['type'], z.ZodMiniType<Json, Json>>>> = {
   array: z.array(z.any(), { error: () => t`Line 1: this must be a list. Start each entry with "- ".` }),
   object: z.custom<Json>(isObject, {
     error: () => t`Line 1: this must be a map of settings: "key: value".`,
@@ -17,17 +17,22 @@ const typeSchemas: Readonly<Partial<Record<ChartSetting['type'], z.ZodMiniType<J
   boolean: z.boolean({ error: () => t`Line 1: this must be true or false.` }),
 }
 
-/** Matches a text that is just YAML's null: `null` or `~`. Empty text parses as null too. */
+/** Matches a text that is just YAML's null: `null` or `~`. */
 const explicitNullPattern = /^\s*(null|~)\s*$/
 
-const yamlSchema = createParserSchema<Json | undefined>((text) => {
-  const parsed = parseYaml(text)
-  if (!parsed.ok) return { ...parsed, reason: parsed.message }
-  return { ok: true, value: parsed.value ?? (explicitNullPattern.test(text) ? null : undefined) }
+const yamlParser = createParserSchema<Json | undefined>((text) => {
+  const parseResult = parseYaml(text)
+  if (!parseResult.ok) return { ...parseResult, reason: parseResult.message }
+  // An explicit null deletes the chart default, as in Helm.
+  if (explicitNullPattern.test(text)) return { ok: true, value: parseResult.value ?? null }
+  // Empty text, or only comments, parses as null too, but unsets the value.
+  return { ok: true, value: parseResult.value ?? undefined }
 })
 
-/** Empty text, or only comments, unsets the value; `null` deletes a default, as in Helm. */
-export const createYamlCodec = ({ type }: Pick<ChartSetting, 'type'>): ControlCodec<string> => ({
-  write: (value) => (value === undefined ? '' : dumpYamlFragment(value)),
-  schema: typeSchemas[type] ? z.pipe(yamlSchema, z.nullish(typeSchemas[type])) : yamlSchema,
-})
+export function createYamlCodec({ type }: Pick<ChartSetting, 'type'>): ControlCodec<string> {
+  const typeSchema = schemasByType[type]
+  return {
+    toContent: (value) => (value === undefined ? '' : dumpYamlFragment(value)),
+    contentParser: typeSchema ? z.pipe(yamlParser, z.nullish(typeSchema)) : yamlParser,
+  }
+}

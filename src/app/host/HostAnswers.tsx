@@ -1,4 +1,5 @@
 import {
+  type Catalog,
   defaultKubeVersion,
   isTestedKubernetesVersion,
   type Parsed,
@@ -17,17 +18,134 @@ import { createParserSchema } from '../base/form/field.ts'
 import { useTextField } from '../base/form/use-field.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
-import { dispatchEdit } from '../base/state/dispatch.ts'
-import { dispatchAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
 import { setCheckConfirmed } from './HostNeeds.tsx'
 import { manualFactMessages as messages } from './host-messages.ts'
 import type { Licence, OptionalFactId } from '../../core/config.ts'
 
-// The fields in which the user states facts about the host cluster that rules need: its platform, nodes,
-// zones, Kubernetes version and the licence.
+// The fields in which the user enters facts about the host cluster by hand, because rules need them: its
+// platform, nodes, zones and Kubernetes version, and the licence. An empty field means that the fact is not
+// known.
 
-const buildInputId = (fact: OptionalFactId): string => `host-${fact}`
+const optionsByFact = { platform: platforms, licence: licences }
+
+type DropDownFactId = keyof typeof optionsByFact
+type CountFactId = 'nodes' | 'zones'
+
+export function HostAnswers(): React.JSX.Element {
+  // Standalone and Docker run without a host cluster, so only the licence matters for them.
+  const hasHost = useDeploymentMode() === null
+  return (
+    <Panel>
+      {hasHost && (
+        <>
+          <DropDownField fact="platform" onSelect={savePlatform} />
+          <CountField fact="nodes" />
+          <CountField fact="zones" />
+          <KubeVersionField />
+        </>
+      )}
+      <DropDownField fact="licence" onSelect={saveLicence} />
+    </Panel>
+  )
+}
+
+/**
+ * The platform is saved as the answer to a question of the wizard, because other values are adapted to it.
+ */
+function savePlatform(platformId: string): void {
+  dispatchAnswer('platform', platformId)
+}
+
+function saveLicence(licenceId: string): void {
+  const licence = licenceId === '' ? null : (licenceId as Licence)
+  dispatchEdit({ cluster: { licence } })
+}
+
+interface DropDownFieldProps {
+  readonly fact: DropDownFactId
+  /** Receives the ID of the option, or an empty string for "not known". */
+  readonly onSelect: (optionId: string) => void
+}
+
+function DropDownField({ fact, onSelect }: DropDownFieldProps): React.JSX.Element {
+  const inputId = buildInputId(fact)
+  const selectedId = useWizard((state) => state.config.cluster[fact])
+  const options = optionsByFact[fact].map(({ id, title }) => ({ value: id, label: translate(title) }))
+  return (
+    <FactRow fact={fact}>
+      <SelectInput
+        id={inputId}
+        value={selectedId ?? ''}
+        aria-describedby={buildFieldIds(inputId).help}
+        options={[{ value: '', label: messages.notKnown() }, ...options]}
+        onChange={({ target }) => onSelect(target.value)}
+      />
+    </FactRow>
+  )
+}
+
+function CountField({ fact }: { readonly fact: CountFactId }): React.JSX.Element {
+  const input = useFactInput(fact, parsePositive)
+  return (
+    <FactRow fact={fact} error={input.error}>
+      <NumberInput {...buildInputProps(buildInputId(fact), input)} />
+    </FactRow>
+  )
+}
+
+/** The field for the host's Kubernetes version, which some templates and many rules depend on. */
+function KubeVersionField(): React.JSX.Element {
+  const chartMinor = useWizard((state) => state.catalog.minor)
+  const versionsByDistro = useWizard((state) => state.catalog.kubernetesVersionSupport)
+  const input = useFactInput('kubeVersion', parseHostVersion)
+  // With one of these versions on the host, the virtual cluster can run the same one.
+  const suggestions = listVirtualClusterVersions(chartMinor, versionsByDistro).map((kubeVersion) => ({
+    value: kubeVersion,
+    note: messages.virtualClusterCanMatchVersion(),
+  }))
+  return (
+    <FactRow fact="kubeVersion" error={input.error}>
+      <SuggestInput
+        {...buildInputProps(buildInputId('kubeVersion'), input)}
+        placeholder={messages.assumedKubeVersion(defaultKubeVersion)}
+        suggestions={suggestions}
+        onChange={input.change}
+      />
+    </FactRow>
+  )
+}
+
+/** Lists the tested Kubernetes versions that a chart can run inside the virtual cluster, latest first. */
+function listVirtualClusterVersions(
+  chartMinor: string,
+  versionsByDistro: Catalog['kubernetesVersionSupport'],
+): readonly string[] {
+  // Charts list the versions of upstream Kubernetes under one of two keys.
+  const upstreamVersions = versionsByDistro['k8s'] ?? versionsByDistro['k8sApiServer'] ?? {}
+  return Object.keys(upstreamVersions)
+    .filter((kubeVersion) => isTestedKubernetesVersion(chartMinor, kubeVersion))
+    .toSorted((a, b) => parseKubeMinor(b) - parseKubeMinor(a))
+}
+
+/** Returns 35 for `1.35`. */
+function parseKubeMinor(kubeVersion: string): number {
+  return Number(kubeVersion.slice('1.'.length))
+}
+
+/** Connects a text input to a fact in the config. Empty text is stored as null. */
+function useFactInput(fact: CountFactId | 'kubeVersion', parse: (text: string) => Parsed<string | number>) {
+  return useTextField<string | number | null>({
+    name: buildInputId(fact),
+    title: () => messages.facts[fact]().title,
+    schema: createParserSchema<string | number | null>((text) =>
+      text === '' ? { ok: true, value: null } : parse(text),
+    ),
+    read: ({ config }) => config.cluster[fact],
+    write: (value) => ({ type: 'edit', patch: { cluster: { [fact]: value } } }),
+  })
+}
 
 interface FactRowProps {
   readonly fact: OptionalFactId
@@ -36,24 +154,24 @@ interface FactRowProps {
 }
 
 /**
- * If findings depend on the fact, its row says why, and offers "Not sure", which shows those findings as
- * notes.
+ * Adds the label, help text and error to the input of a fact. If findings depend on a fact that is not known,
+ * the row says why, and offers "Not sure".
  */
 function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Element {
-  const question = useWizard(({ view }) => view.openQuestions.find((candidate) => candidate.fact === fact))
+  const openQuestion = useWizard(({ view }) => view.openQuestions.find((question) => question.fact === fact))
   const { title, help } = messages.facts[fact]()
   return (
     <LabelledInput
       id={buildInputId(fact)}
       title={title}
-      help={question ? `${question.title} ${question.why}` : help}
+      help={openQuestion ? `${openQuestion.title} ${openQuestion.why}` : help}
       error={error}
     >
-      {question && (
+      {openQuestion && (
         <Button
           variant="link"
           aria-label={`${title}: ${messages.notSure()}`}
-          onClick={() => runKeepingFocus(() => setCheckConfirmed(getUnsureAnswerId(fact), true))}
+          onClick={() => runKeepingFocus(() => markAsUnsure(fact))}
         >
           {messages.notSure()}
         </Button>
@@ -63,93 +181,14 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
   )
 }
 
-const choices = { platform: platforms, licence: licences }
-
-/** A drop-down for the fact that `of` names. The empty option means that it is not known. */
-function FactSelect({ of }: { readonly of: keyof typeof choices }): React.JSX.Element {
-  const value = useWizard((state) => state.config.cluster[of])
-  const options = choices[of].map(({ id, title }) => ({ value: id, label: translate(title) }))
-  return (
-    <FactRow fact={of}>
-      <SelectInput
-        id={buildInputId(of)}
-        value={value ?? ''}
-        aria-describedby={buildFieldIds(buildInputId(of)).help}
-        options={[{ value: '', label: messages.notKnown() }, ...options]}
-        onChange={({ target }) =>
-          of === 'platform'
-            ? dispatchAnswer(of, target.value)
-            : dispatchEdit({ cluster: { licence: (target.value || null) as Licence | null } })
-        }
-      />
-    </FactRow>
-  )
+/**
+ * Turns the findings that depend on a fact into notes. The config stores this answer in its list of confirmed
+ * checks, under a special ID.
+ */
+function markAsUnsure(fact: OptionalFactId): void {
+  setCheckConfirmed(getUnsureAnswerId(fact), true)
 }
 
-/** An empty field means that the fact is not known. */
-const useFactField = (
-  fact: 'nodes' | 'zones' | 'kubeVersion',
-  parse: (text: string) => Parsed<string | number>,
-) =>
-  useTextField<string | number | null>({
-    name: buildInputId(fact),
-    title: () => messages.facts[fact]().title,
-    schema: createParserSchema<string | number | null>((text) =>
-      text === '' ? { ok: true, value: null } : parse(text),
-    ),
-    read: ({ config }) => config.cluster[fact],
-    write: (value) => ({ type: 'edit', patch: { cluster: { [fact]: value } } }),
-  })
-
-function FactCount({ of }: { readonly of: 'nodes' | 'zones' }): React.JSX.Element {
-  const input = useFactField(of, parsePositive)
-  return (
-    <FactRow fact={of} error={input.error}>
-      <NumberInput {...buildInputProps(buildInputId(of), input)} />
-    </FactRow>
-  )
-}
-
-/** Returns 35 for `1.35`. */
-const parseKubeMinor = (version: string): number => Number(version.slice('1.'.length))
-
-/** The host's Kubernetes version, which some templates and many rules depend on. */
-function HostVersion(): React.JSX.Element {
-  const minor = useWizard((state) => state.catalog.minor)
-  const support = useWizard((state) => state.catalog.kubernetesVersionSupport)
-  const input = useFactField('kubeVersion', parseHostVersion)
-  // Suggest the tested versions that the chart can run inside the virtual cluster, latest first. Charts list
-  // them under one of two keys.
-  const versions = Object.keys(support['k8s'] ?? support['k8sApiServer'] ?? {})
-    .filter((version) => isTestedKubernetesVersion(minor, version))
-    .toSorted((a, b) => parseKubeMinor(b) - parseKubeMinor(a))
-    .map((version) => ({ value: version, note: messages.virtualClusterCanMatchVersion() }))
-  return (
-    <FactRow fact="kubeVersion" error={input.error}>
-      <SuggestInput
-        {...buildInputProps(buildInputId('kubeVersion'), input)}
-        placeholder={messages.assumedKubeVersion(defaultKubeVersion)}
-        suggestions={versions}
-        onChange={input.change}
-      />
-    </FactRow>
-  )
-}
-
-/** Without a host cluster, only the licence matters. */
-export function HostAnswers(): React.JSX.Element {
-  const hasHost = useDeploymentMode() === null
-  return (
-    <Panel>
-      {hasHost && (
-        <>
-          <FactSelect of="platform" />
-          <FactCount of="nodes" />
-          <FactCount of="zones" />
-          <HostVersion />
-        </>
-      )}
-      <FactSelect of="licence" />
-    </Panel>
-  )
+function buildInputId(fact: OptionalFactId): string {
+  return `host-${fact}`
 }

@@ -5,14 +5,16 @@ import { describeAge, describeHost, isHostReadingOld, useAge } from './describe-
  * A small note below the list of steps. It summarises the facts that were read from the host cluster, and
  * their age.
  */
-export default function HostCorner({ host }: { readonly host: HostFacts }): React.JSX.Element {
-  // `reading` records when the kubectl output was pasted. Without it, no age is shown.
-  const readingTime = host.reading?.at ?? 0
-  const age = useAge(readingTime)
+export default function HostFactsSummary({ host }: { readonly host: HostFacts }): React.JSX.Element {
+  // This is when the user pasted the output of kubectl. It is not always known.
+  const pasteTime = host.reading?.at
+  const isAgeKnown = pasteTime !== undefined
+  // A hook cannot be skipped, so it gets a dummy time if the age is not shown.
+  const ageMs = useAge(pasteTime ?? 0)
   return (
     <>
       <small>{describeHost(host)}</small>
-      {host.reading && <small data-old={isHostReadingOld(age)}>{describeAge(age)}</small>}
+      {isAgeKnown && <small data-old={isHostReadingOld(ageMs)}>{describeAge(ageMs)}</small>}
     </>
   )
 }

@@ -100,7 +100,7 @@ test.each([
   ['sync.toHost.pods.patches', 'yaml'],
   ['controlPlane.statefulSet.scheduling.affinity', 'yaml'],
   ['controlPlane.statefulSet.scheduling.tolerations', 'rows'],
-  ['experimental.deploy.vcluster.manifests', 'lines'],
+  ['experimental.deploy.vcluster.manifests', 'multiline'],
 ])('edits %s with a %s control', (text, kind) => {
   const facts = factsAt(text)
   expect(

@@ -1,0 +1,138 @@
+import { useEffect, useMemo } from 'react'
+import { type Path, findRelatedProFeature } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { classNames } from '../../ui/Button.tsx'
+import { Fold } from '../../ui/Group.tsx'
+import { getEntryElementId, listTableCells, buildFieldSetId } from '../../wizard/steps/field-index.ts'
+import type { FieldGroup, CollapsibleSection, StepEntry } from '../../wizard/form/step.ts'
+import { differsFromStart } from '../../wizard/steps/start/origin.ts'
+import { setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
+import { appendRunningValue } from '../base/state/running-values.ts'
+import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
+import { Entries } from './Entries.tsx'
+import { FieldFindings, useFieldFindings } from './FieldFindings.tsx'
+import { HideLicenceTagsContext, LicenceTag } from './LicenceTag.tsx'
+import { formMessages } from './messages.ts'
+import { FormFieldTable } from './PartTable.tsx'
+import styles from './Questions.module.css'
+import { isFieldSetShown, isEntryChanged, isEntryShown } from './shown.ts'
+
+// Renders a collapsible section of a step, with its entries (fields and questions) and a summary of their
+// values.
+
+type LicenceKind = 'free' | 'paid'
+
+interface CollapsibleFieldsProps {
+  readonly group: FieldGroup
+  readonly section: CollapsibleSection
+  /** Whether the section starts open if the user has changed a value in it. */
+  readonly shouldOpenIfChanged?: boolean
+  readonly tableClassName?: string | undefined
+}
+
+/** The sections that have been rendered since the page was loaded. */
+const visitedSectionIds = new Set<string>()
+
+/** The section opens by itself when one of its entries gets a finding. */
+export function CollapsibleFields(props: CollapsibleFieldsProps): React.JSX.Element | null {
+  const { group, section, tableClassName, shouldOpenIfChanged = true } = props
+  const sectionId = buildFieldSetId(group, section.title)
+  const entries = useMemo(() => listAllEntries(section), [section])
+  const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
+  const { isShown, hasChanges, summary } = useSectionStatus(section, entries)
+  const isOpen = useOpenFormSections(({ folds: openSectionIds }) => openSectionIds.has(sectionId))
+  const hasFindings = useFieldFindings(entryIds).length > 0
+  const commonLicence = useWizard((state) => findCommonLicence(entries, state))
+  useOpenOnFirstVisit(sectionId, entries, { canOpen: hasChanges && shouldOpenIfChanged })
+  useEffect(() => {
+    if (hasFindings) setFoldOpen(sectionId, true)
+  }, [hasFindings, sectionId])
+  if (!isShown) return null
+  return (
+    <Fold
+      title={translate(section.title)}
+      mark={commonLicence && <LicenceTag isFree={commonLicence === 'free'} />}
+      value={summary}
+      isSet={hasChanges}
+      open={isOpen}
+      onToggle={() => setFoldOpen(sectionId, !isOpen)}
+      whileClosed={hasFindings && <FieldFindings anchors={entryIds} />}
+    >
+      <HideLicenceTagsContext value={commonLicence !== null}>
+        {section.table && (
+          <div className={classNames(styles['table'], tableClassName)}>
+            <FormFieldTable caption={section.title} table={section.table} />
+          </div>
+        )}
+        <Entries entries={section.entries} />
+      </HideLicenceTagsContext>
+    </Fold>
+  )
+}
+
+/** Lists the entries in the table of a section, followed by its other entries. */
+function listAllEntries(section: CollapsibleSection): readonly StepEntry[] {
+  const tableEntries = listTableCells(section.table).flatMap((cell) => cell.entries)
+  return [...tableEntries, ...section.entries]
+}
+
+function useSectionStatus(section: CollapsibleSection, entries: readonly StepEntry[]) {
+  const isShown = useWizard((state) => isFieldSetShown({ ...section, entries }, state))
+  const hasChanges = useWizard((state) => countChangedEntries(entries, state) > 0)
+  const summarise = (state: WizardState): string =>
+    section.summarise?.(state.config, state.view, state.catalog) ??
+    formMessages.changedCount(countChangedEntries(entries, state))
+  // If the running virtual cluster differs, the summary has both values: `20 Gi, was 10`.
+  const summary = useWizard((state) => appendRunningValue(state, summarise))
+  return { isShown, hasChanges, summary }
+}
+
+/** Counts the shown entries that differ from the chart defaults. */
+function countChangedEntries(entries: readonly StepEntry[], state: WizardState): number {
+  return entries.filter((entry) => isEntryChanged(entry, state) && isEntryShown(entry, state)).length
+}
+
+/**
+ * When a section is first rendered, opens it if one of its values comes from the user, and not from the
+ * starting point.
+ */
+function useOpenOnFirstVisit(
+  sectionId: string,
+  entries: readonly StepEntry[],
+  { canOpen }: { readonly canOpen: boolean },
+): void {
+  useEffect(() => {
+    if (visitedSectionIds.has(sectionId)) return
+    visitedSectionIds.add(sectionId)
+    if (!canOpen) return
+    const { config } = getWizardState()
+    const isChangedByUser = entries.flatMap(listEntryPaths).some((path) => differsFromStart(config, path))
+    if (isChangedByUser) setFoldOpen(sectionId, true)
+  }, [sectionId, entries, canOpen])
+}
+
+/** Returns the kind of licence that all shown entries need; null if they differ, or need none. */
+function findCommonLicence(entries: readonly StepEntry[], state: WizardState): LicenceKind | null {
+  const shownEntries = entries.filter((entry) => isEntryShown(entry, state))
+  const licences = shownEntries.map((entry) => findNeededLicence(entry, state.catalog.minor))
+  const [firstLicence = null] = licences
+  return licences.every((licence) => licence === firstLicence) ? firstLicence : null
+}
+
+/**
+ * A question can list the paths of several chart versions. The first one that belongs to a licensed feature
+ * decides.
+ */
+function findNeededLicence(entry: StepEntry, chartMinor: string): LicenceKind | null {
+  for (const path of listEntryPaths(entry)) {
+    const feature = findRelatedProFeature(path, chartMinor)
+    if (feature) return feature.tier === 'free' ? 'free' : 'paid'
+  }
+  return null
+}
+
+function listEntryPaths(entry: StepEntry): readonly Path[] {
+  const isQuestion = 'questionId' in entry
+  const dottedPaths = isQuestion ? entry.paths : [entry.path]
+  return dottedPaths.map((dottedPath) => dottedPath.split('.'))
+}

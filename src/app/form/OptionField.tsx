@@ -1,0 +1,103 @@
+import { use, useMemo } from 'react'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
+import { SelectInput } from '../../ui/Field.tsx'
+import type { FieldEntry } from '../../wizard/form/step.ts'
+import { createOptionCodec } from './codecs.ts'
+import type { ControlProps } from './controls.tsx'
+import { formatOptionLabel } from './entry-texts.ts'
+import { controlMessages } from './messages.ts'
+import { useSettingInput } from './use-setting.ts'
+import { SettingFrame } from './ValueField.tsx'
+import { FieldLayoutContext } from './field-layout.ts'
+
+// The form control that selects one of the values that Kubernetes or the chart accepts for a setting. It is a
+// row of buttons, or a drop-down if there are many options or the field is in a table.
+
+interface Option {
+  readonly value: string
+  readonly label: string
+}
+
+/** The options of a setting that takes a boolean or a string, if its field names no others. */
+const booleanOrAutoValues = ['auto', 'true', 'false']
+
+const maxButtonCount = 4
+
+export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.Element {
+  const codec = useMemo(() => createOptionCodec(setting), [setting])
+  const { content: currentValue, error, onChange, onBlur, onReset } = useSettingInput(setting, codec, entry)
+  const { tableCell } = use(FieldLayoutContext)
+  const defaultValue = codec.toContent(setting.default)
+  const standardOptions = buildOptions(entry, { defaultValue })
+  const usesButtons = !tableCell && standardOptions.length <= maxButtonCount
+  // Buttons need no option for an empty value, because they show it by having nothing selected.
+  const isNothingSelected = usesButtons && currentValue === ''
+  const options = isNothingSelected ? standardOptions : buildOptions(entry, { defaultValue, currentValue })
+  // Several values can share a label, and only the first of them has an option.
+  const currentLabel = formatOptionLabel(currentValue, entry)
+  const selectedValue = options.find(({ label }) => label === currentLabel)?.value ?? currentValue
+  const descriptionIds = ids.describedBy({ hasError: false })
+  return (
+    <SettingFrame
+      id={ids.control}
+      entry={entry}
+      setting={setting}
+      error={error}
+      onReset={onReset}
+      hasSeveralInputs={usesButtons}
+    >
+      {usesButtons ? (
+        <SegmentedControl
+          name={ids.control}
+          options={options}
+          value={selectedValue}
+          labelledBy={ids.title}
+          describedBy={descriptionIds}
+          isDefault={currentValue === defaultValue}
+          onChange={onChange}
+          onBlur={onBlur}
+        />
+      ) : (
+        <SelectInput
+          id={ids.control}
+          value={selectedValue}
+          options={options.map((option) => markIfDefault(option, defaultValue))}
+          aria-describedby={descriptionIds}
+          onChange={(event) => onChange(event.target.value)}
+          onBlur={onBlur}
+        />
+      )}
+    </SettingFrame>
+  )
+}
+
+/**
+ * Lists the options of a field. If the default or the current value is not among them, such as an unknown
+ * value from a link or file, it is added at the end.
+ */
+function buildOptions(
+  entry: FieldEntry,
+  {
+    defaultValue,
+    currentValue = defaultValue,
+  }: { readonly defaultValue: string; readonly currentValue?: string },
+): readonly Option[] {
+  const values = new Set([...(entry.options ?? booleanOrAutoValues), defaultValue, currentValue])
+  // The empty option would mean the same as the default, so it stays only while it is selected.
+  const isEmptyOptionRedundant = defaultValue !== '' && currentValue !== ''
+  if (isEmptyOptionRedundant) values.delete('')
+
+  // Values with the same label mean the same, so the first one stands for all of them.
+  const optionsByLabel = new Map<string, Option>()
+  for (const value of values) {
+    const label = formatOptionLabel(value, entry)
+    if (!optionsByLabel.has(label)) optionsByLabel.set(label, { value, label })
+  }
+  return [...optionsByLabel.values()]
+}
+
+/** Adds "(default)" to the label of the default. The label of the empty option says so already. */
+function markIfDefault(option: Option, defaultValue: string): Option {
+  if (option.value !== defaultValue || option.value === '') return option
+  return { ...option, label: controlMessages.markAsDefault(option.label) }
+}

@@ -1,0 +1,100 @@
+import { deriveValuesOnly, type DerivedView } from '../../core/index.ts'
+import { buildFormState } from '../../wizard/actions/question-input.ts'
+import { countComponentReplicas } from '../../wizard/form/components.ts'
+import { hasEtcdPods } from '../../wizard/form/conditions.ts'
+import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
+import {
+  readFailuresAnswer,
+  failureAnswers,
+  isAnswerUnmet,
+} from '../../wizard/steps/high-availability/failures.ts'
+import { runsDnsPods } from '../../wizard/steps/high-availability/step.ts'
+import { loadedChartAccess, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
+import { createDeepEqualSelector, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import type { Config } from '../../core/config.ts'
+
+// Works out what each answer to the question "How many nodes may fail?" would lead to, before the user
+// selects it.
+
+export interface FailureAnswerPreview {
+  readonly answer: (typeof failureAnswers)[number]
+  /** The pods of the control plane, of etcd and of CoreDNS. */
+  readonly podCountsPerComponent: readonly number[]
+  /**
+   * True if that many nodes could not safely fail, because the answer would restore earlier settings such as
+   * a relaxed anti-affinity.
+   */
+  readonly isNotGuaranteed: boolean
+  /** True if the running virtual cluster cannot change in this way. */
+  readonly needsNewCluster: boolean
+}
+
+/**
+ * Each preview applies an answer to the whole config, and typing in a field seldom changes the result. So the
+ * previews are kept across states.
+ */
+let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
+
+/** Selects the answer that matches the current replica counts. */
+export const selectAppliedFailuresAnswer = createDeepEqualSelector(readFailuresAnswer)
+
+export const selectFailureAnswerPreviews = createDeepEqualSelector((state) => {
+  const key = buildCacheKey(state)
+  if (previewCache?.key !== key) {
+    previewCache = { key, previews: failureAnswers.map((answer) => buildPreview(answer, state)) }
+  }
+  return previewCache.previews
+})
+
+/** The previews are computed again only if one of these values changes. */
+function buildCacheKey(state: WizardState): string {
+  const { config, view } = state
+  const { aside: valuesOfEarlierAnswers, chart, cluster } = config
+  const runningChart = cluster.previous?.chart
+  return JSON.stringify([
+    selectAppliedFailuresAnswer(state),
+    countPodsPerComponent(config, state),
+    listUpgradeErrorNames(view),
+    chart,
+    valuesOfEarlierAnswers,
+    runningChart,
+    readStoreId(view.effective),
+  ])
+}
+
+function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState): FailureAnswerPreview {
+  const isApplied = answer === selectAppliedFailuresAnswer(state)
+  const configWithAnswer = isApplied
+    ? state.config
+    : computeConfigAfterAnswer('failures', answer, state.config)
+  const needsNewCluster = causesNewUpgradeError(configWithAnswer, state.view)
+  return {
+    answer,
+    podCountsPerComponent: countPodsPerComponent(configWithAnswer, state),
+    isNotGuaranteed: isAnswerUnmet(buildFormState(configWithAnswer, loadedChartAccess)),
+    needsNewCluster,
+  }
+}
+
+function countPodsPerComponent(config: Config, currentState: WizardState): readonly number[] {
+  const view =
+    config === currentState.config ? currentState.view : deriveValuesOnly(config, currentState.catalog)
+  return [
+    countComponentReplicas(view.effective, 'controlPlane'),
+    hasEtcdPods(config, view) ? countComponentReplicas(view.effective, 'etcd') : 0,
+    runsDnsPods(config, view) ? countComponentReplicas(view.effective, 'coredns') : 0,
+  ]
+}
+
+function causesNewUpgradeError(newConfig: Config, currentView: DerivedView): boolean {
+  const hasRunningRelease = currentView.runningChanges !== null
+  if (!hasRunningRelease) return false
+  const currentErrorNames = listUpgradeErrorNames(currentView)
+  return listUpgradeErrorNames(deriveConfigView(newConfig)).some((name) => !currentErrorNames.includes(name))
+}
+
+/** Names the errors that upgrading the running virtual cluster to these values would cause. */
+function listUpgradeErrorNames({ runningChanges }: DerivedView): readonly string[] {
+  const upgradeEffects = runningChanges?.effects ?? []
+  return upgradeEffects.filter(({ severity }) => severity === 'error').map(({ name }) => name)
+}
