@@ -8,8 +8,6 @@ import type { NamedFile } from '../../repositories/index.ts'
 import type { HostFactsLoader } from '../host-files.ts'
 import { type AcceptanceSources, checkValues } from './check-values.ts'
 import { type ReleaseContext, readReleaseContext } from './release-context.ts'
-import type { Fixable } from './repair.ts'
-import type { CheckedConfiguration } from './report.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { UnknownRelease } from './unknown-namespace.ts'
 import {
@@ -21,6 +19,8 @@ import {
 } from '../load-release.ts'
 import type { LintInput } from './options.ts'
 import { printRemarks } from '../print-remarks.ts'
+import type { Fixable } from './compute-safe-fixes.ts'
+import type { CheckedConfiguration } from './report-findings.ts'
 
 // Loads and checks one configuration for `lint`, whether the user named its file or we found it in a folder.
 

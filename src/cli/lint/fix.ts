@@ -5,11 +5,13 @@ import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
 import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from './check.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from './options.ts'
-import { applySafeFixes, repairFile } from './repair.ts'
+import { repairFile } from './repair.ts'
 import type { ClusterFixes } from './repair-repository.ts'
-import { formatLintReport, type ListOptions } from './report.ts'
+import { formatLintReport } from './report.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
 import { getInputName } from '../read-input.ts'
+import { applySafeFixes } from './compute-safe-fixes.ts'
+import type { ListOptions } from './report-findings.ts'
 
 // `lint --fix`. A virtual cluster in a repository may take its values from several files, so its fixes are
 // written back by `repair-repository.ts`. A single file is fixed by `repair.ts`.

@@ -57,7 +57,7 @@ export async function repairRepository(
 ): Promise<ExitCode> {
   const plan = await planFixes(files, requestedFixes)
   for (const { name, before: oldText, after: newText } of plan.finalAttempt.changedFiles) {
-    await saveFixed(io, name, newText, oldText)
+    await saveFixed(io, { filePath: name, oldText, newText })
   }
 
   const fixedMessages = await describeWrittenFixes(files, plan)

@@ -4,19 +4,25 @@ import { toLogSafeJson } from '../safe-text.ts'
 import { describeRuleVersions, documentedRules, formatManualReference } from '../documented-rules.ts'
 import type { LocatedFinding } from './locate.ts'
 
-const levels: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' }
+const sarifLevelsBySeverity: Readonly<Record<Severity, string>> = {
+  error: 'error',
+  warning: 'warning',
+  info: 'note',
+}
 
 /**
  * Formats findings as SARIF 2.1.0, which code scanning tools read. It has one run, with the rules that
  * reported something and a result for each finding.
  */
 export function formatSarif(findings: readonly LocatedFinding[]): string {
-  const ids = [...new Set(findings.map(({ finding }) => finding.rule))]
-  const rules = ids.map((id) =>
+  const ruleIds = [...new Set(findings.map(({ finding }) => finding.rule))]
+  const rules = ruleIds.map((id) =>
     describeSarifRule(id, findings.find(({ finding }) => finding.rule === id)?.finding),
   )
   const driver = { name: 'vcluster-wizard', semanticVersion: version, rules }
-  const results = findings.map((located) => toSarifResult(located, ids.indexOf(located.finding.rule)))
+  const results = findings.map((locatedFinding) =>
+    toSarifResult(locatedFinding, ruleIds.indexOf(locatedFinding.finding.rule)),
+  )
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
@@ -25,22 +31,25 @@ export function formatSarif(findings: readonly LocatedFinding[]): string {
   return `${toLogSafeJson(log, 2)}\n`
 }
 
-function describeSarifRule(id: string, finding: Finding | undefined): object {
-  // A team's own rule is described by its findings.
-  const builtIn = documentedRules.find((documented) => documented.id === id)
-  const rule = builtIn ?? finding
-  if (!rule) return { id }
-  const { title, why, docs, severity } = rule
-  const manual = builtIn ? `\n\nDocs: ${formatManualReference(id)}` : ''
-  const help = `${why}\n\nApplies to: ${describeRuleVersions(builtIn?.versions)}${manual}\n\nSources:\n${docs.map((source) => `- ${source}`).join('\n')}`
-  return {
+function describeSarifRule(id: string, firstFinding: Finding | undefined): object {
+  const builtInRule = documentedRules.find((rule) => rule.id === id)
+  // A team's own rule is not among the built-in ones, but its findings carry the same texts.
+  const documentation = builtInRule ?? firstFinding
+  if (!documentation) return { id }
+  const { title, why, docs, severity } = documentation
+  const manualReference = builtInRule ? `\n\nDocs: ${formatManualReference(id)}` : ''
+  const sourceList = docs.map((source) => `- ${source}`).join('\n')
+  const help = `${why}\n\nApplies to: ${describeRuleVersions(builtInRule?.versions)}${manualReference}\n\nSources:\n${sourceList}`
+  const description = {
     id,
     shortDescription: { text: title },
     fullDescription: { text: why },
     help: { text: help, markdown: help },
-    // SARIF's default level is warning; each result has its own anyway.
-    ...(typeof severity === 'string' && { defaultConfiguration: { level: levels[severity] } }),
   }
+  // Some rules compute their severity from the values. They get no default level; each result has its own
+  // anyway.
+  if (typeof severity === 'function') return description
+  return { ...description, defaultConfiguration: { level: sarifLevelsBySeverity[severity] } }
 }
 
 function toSarifResult({ finding, span, file }: LocatedFinding, ruleIndex: number): object {
@@ -48,7 +57,7 @@ function toSarifResult({ finding, span, file }: LocatedFinding, ruleIndex: numbe
   return {
     ruleId: rule,
     ruleIndex,
-    level: levels[severity],
+    level: sarifLevelsBySeverity[severity],
     message: { text: fix ? `${message} Fix: ${fix.title}.` : message },
     locations: [{ physicalLocation: { artifactLocation: { uri: toFileUri(file) }, region: { ...span } } }],
   }

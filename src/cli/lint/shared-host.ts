@@ -18,175 +18,215 @@ import type { LintTarget } from './folder-targets.ts'
 // same node port. That is an error if they are certainly on the same host cluster, and a warning if they
 // probably are.
 
-/** Where a virtual cluster is installed. */
+/** Where a virtual cluster is installed, and what it occupies there. */
 interface Placement {
-  /** Its position among the checked configurations. */
-  readonly index: number
   readonly name: string
   /** Empty if the files do not name it. */
   readonly namespace: string
-  /** A key that is equal for virtual clusters that are certainly on one host cluster. */
-  readonly host: string
+  /** The fixed node ports, each with the path of its setting. */
+  readonly pathsByNodePort: ReadonlyMap<number, Path>
+  /** This key is equal for virtual clusters that are certainly on one host cluster. */
+  readonly certainHostKey: string
   /**
-   * A key that is equal for those that probably are, because their manifests are applied by hand from one
+   * This key is equal for those that probably are, because their manifests are applied by hand from one
    * folder.
    */
-  readonly likelyHost: string
-  readonly place: NonNullable<Finding['filePosition']>
+  readonly likelyHostKey: string
+  /** The line that sets the namespace, or else the name. */
+  readonly filePosition: NonNullable<Finding['filePosition']>
+}
+
+/** Matches `kustomization.yaml` or `kustomization.yml` in any folder. */
+const kustomizationFilePattern = /(?:^|\/)kustomization\.ya?ml$/
+
+/**
+ * Before chart 0.24, virtual clusters may share a namespace. In 0.24 they need `reuseNamespace`, and later
+ * they cannot.
+ */
+const reuseNamespaceMinor = 24
+
+/**
+ * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `releases` has
+ * the results of `targets`, in the same order.
+ */
+export function addSharedHostFindings(
+  targets: readonly LintTarget[],
+  releases: readonly CheckedFile[],
+): readonly CheckedFile[] {
+  const placementsByRelease = new Map<CheckedFile, Placement>()
+  for (const [index, release] of releases.entries()) {
+    const target = targets[index]
+    const placement = target && findPlacement(target, release)
+    if (placement) placementsByRelease.set(release, placement)
+  }
+  const placementsByHost = groupItems([...placementsByRelease.values()], ({ likelyHostKey }) => likelyHostKey)
+
+  return releases.map((release) => {
+    const placement = placementsByRelease.get(release)
+    if (!placement) return release
+    const hostPlacements = placementsByHost.get(placement.likelyHostKey) ?? []
+    return addFindings(release, listConflicts(release, placement, hostPlacements))
+  })
+}
+
+/** Returns null if the files do not tell for certain where the target is installed. */
+function findPlacement({ repository, cluster }: LintTarget, release: CheckedFile): Placement | null {
+  if (!repository || cluster?.isInstallerFound !== true) return null
+  const { tool, name, namespace, comparisonKey, hostCluster, file, getFile } = repository.traced
+  if (comparisonKey === undefined || !isDeclarativeInstaller(tool, file)) return null
+  const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) => isPlaceholder(text))
+  if (hasPlaceholder) return null
+  const { location } = namespace ?? name
+  return {
+    name: name.value,
+    namespace: namespace?.value ?? '',
+    pathsByNodePort: findNodePorts(release),
+    certainHostKey: comparisonKey,
+    likelyHostKey: toLikelyHostKey(comparisonKey, file),
+    filePosition: { line: location.line, column: 1, file: getFile(location.file).name },
+  }
 }
 
 /**
  * Only declarative installers count. A script or a module can switch to another host cluster between two
  * installations, or remove the first one.
  */
-const isDeclarative = (tool: string, file: string): boolean =>
-  (isInstallerId(tool) && installerTraitsById[tool].isGitOps === true) ||
-  /(?:^|\/)kustomization\.ya?ml$/.test(file)
-
-/**
- * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `checked` has
- * the results of `targets`, in the same order.
- */
-export function addSharedHostFindings(
-  targets: readonly LintTarget[],
-  checked: readonly CheckedFile[],
-): readonly CheckedFile[] {
-  const placements = new Map(targets.flatMap(findPlacement).map((placement) => [placement.index, placement]))
-  const hosts = groupItems([...placements.values()], ({ likelyHost }) => likelyHost)
-  const ports = checked.map(listNodePorts)
-  return checked.map((file, index) => {
-    const placement = placements.get(index)
-    if (!placement) return file
-    const group = hosts.get(placement.likelyHost) ?? []
-    const neighbours = group.filter(({ namespace }) => namespace !== '' && namespace === placement.namespace)
-    const findings = [
-      needsOwnNamespace(file) ? reportSharedNamespace(placement, neighbours) : null,
-      ...[...(ports[index] ?? [])].map(([port, path]) =>
-        reportSharedPort(
-          placement,
-          group.filter((other) => ports[other.index]?.has(port)),
-          port,
-          path,
-        ),
-      ),
-    ].filter((finding) => finding !== null)
-    if (findings.length === 0) return file
-    const { verdict } = file
-    const teamFindings = applyTeamRules(findings, file.fixable?.team ?? null)
-    return {
-      ...file,
-      verdict: { ...verdict, findings: sortErrorsFirst([...teamFindings, ...verdict.findings]) },
-    }
-  })
-}
-
-/** Returns one placement, or none if the files do not tell for certain where the target is installed. */
-function findPlacement({ repository, cluster }: LintTarget, index: number): readonly Placement[] {
-  if (!repository || cluster?.isInstallerFound !== true) return []
-  // `origin` is made of the file in which the installation starts, and the host cluster.
-  const { tool, name, namespace, comparisonKey, hostCluster, file, getFile } = repository.traced
-  if (comparisonKey === undefined || !isDeclarative(tool, file)) return []
-  if ([name.value, namespace?.value, hostCluster].some((text) => isPlaceholder(text))) return []
-  const { location: position } = namespace ?? name
-  const folder = file.slice(0, file.lastIndexOf('/') + 1)
-  return [
-    {
-      index,
-      name: name.value,
-      namespace: namespace?.value ?? '',
-      host: comparisonKey,
-      likelyHost: comparisonKey.startsWith(file)
-        ? `${folder}*${comparisonKey.slice(file.length)}`
-        : comparisonKey,
-      place: { line: position.line, column: 1, file: getFile(position.file).name },
-    },
-  ]
+function isDeclarativeInstaller(tool: string, filePath: string): boolean {
+  const isGitOpsTool = isInstallerId(tool) && installerTraitsById[tool].isGitOps === true
+  return isGitOpsTool || kustomizationFilePattern.test(filePath)
 }
 
 /**
- * Reports another virtual cluster in the same namespace. Releases with the same name are variants of one
- * virtual cluster, and do not count.
+ * A certain key consists of the file in which the installation starts, followed by the host cluster. If that
+ * is the release's own file, nothing else in the repository applies it. All such files of a folder then get
+ * one key: `apps/shop.yaml` and `apps/blog.yaml` both become the folder with a star.
  */
-function reportSharedNamespace(
-  { name, namespace, host, place }: Placement,
-  group: readonly Placement[],
-): Finding | null {
-  const onSameHost = group.find((candidate) => candidate.name !== name && candidate.host === host)
-  const other = onSameHost ?? group.find((candidate) => candidate.name !== name)
-  if (!other) return null
-  const conflict = `${name} and ${other.name} are both installed in "${namespace}"`
+function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): string {
+  const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
+  if (!isAppliedByHand) return certainHostKey
+  const folder = releaseFilePath.slice(0, releaseFilePath.lastIndexOf('/') + 1)
+  const hostClusterSuffix = certainHostKey.slice(releaseFilePath.length)
+  return `${folder}*${hostClusterSuffix}`
+}
+
+/** Finds the fixed node ports of the control plane's Service. */
+function findNodePorts({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
+  const values = verdict.config?.overrides ?? {}
+  const pathsByNodePort = new Map<number, Path>()
+  const serviceType = getAtPath(values, toServicePath('spec.type'))
+  const isDisabled = getAtPath(values, toServicePath('enabled')) === false
+  const hasNodePorts = serviceType === 'NodePort' || serviceType === 'LoadBalancer'
+  if (isDisabled || !hasNodePorts) return pathsByNodePort
+
+  // A list in `spec.ports` replaces the ports of the chart.
+  const customPorts = getAtPath(values, toServicePath('spec.ports'))
+  const hasCustomPorts = Array.isArray(customPorts) && customPorts.length > 0
+  const portKeys = hasCustomPorts
+    ? customPorts.map((_, index) => `spec.ports.${index}.nodePort`)
+    : ['httpsNodePort', 'kubeletNodePort']
+  for (const path of portKeys.map(toServicePath)) {
+    const port = getAtPath(values, path)
+    if (typeof port === 'number' && port > 0) pathsByNodePort.set(port, path)
+  }
+  return pathsByNodePort
+}
+
+function toServicePath(key: string): Path {
+  return `controlPlane.service.${key}`.split('.')
+}
+
+/**
+ * `hostPlacements` are all virtual clusters that are probably on the same host cluster, including this one.
+ */
+function listConflicts(
+  release: CheckedFile,
+  placement: Placement,
+  hostPlacements: readonly Placement[],
+): readonly Finding[] {
+  const findings: Finding[] = []
+  const namespaceFinding = needsOwnNamespace(release)
+    ? findNamespaceConflict(placement, hostPlacements)
+    : null
+  if (namespaceFinding) findings.push(namespaceFinding)
+  for (const [port, path] of placement.pathsByNodePort) {
+    const portFinding = findPortConflict(placement, hostPlacements, port, path)
+    if (portFinding) findings.push(portFinding)
+  }
+  return findings
+}
+
+function needsOwnNamespace(release: CheckedFile): boolean {
+  const { config } = release.verdict
+  const importResult = release.fixable?.importResult
+  if (!config || !importResult) return false
+  // Values in the format before 0.20 are checked with a newer chart than the one that runs.
+  if (importResult.convertedFromDistro !== null) return false
+  const chartMinor = parseMinorNumber(config.chart) ?? 0
+  if (chartMinor !== reuseNamespaceMinor) return chartMinor > reuseNamespaceMinor
+  return getAtPath(config.overrides, ['experimental', 'reuseNamespace']) !== true
+}
+
+/** Releases with the same name are variants of one virtual cluster, and do not conflict. */
+function findNamespaceConflict(placement: Placement, hostPlacements: readonly Placement[]): Finding | null {
+  const { name, namespace } = placement
+  if (namespace === '') return null
+  const rivals = hostPlacements.filter((other) => other.namespace === namespace && other.name !== name)
+  const certainRival = rivals.find((other) => other.certainHostKey === placement.certainHostKey)
+  const rival = certainRival ?? rivals[0]
+  if (!rival) return null
+  const conflict = `${name} and ${rival.name} are both installed in "${namespace}"`
   return {
     ...getRuleFields(fileRules.neighbour),
-    severity: onSameHost ? 'error' : 'warning',
+    severity: certainRival ? 'error' : 'warning',
     paths: [],
     configField: 'release.namespace',
-    filePosition: place,
-    message: onSameHost
+    filePosition: placement.filePosition,
+    message: certainRival
       ? `${conflict}, so the control plane of ${name} exits at startup. Give each its own namespace.`
       : `${conflict}. If that is on one host cluster, the control plane of ${name} exits at startup: give each its own namespace.`,
   }
 }
 
-const toServicePath = (key: string): Path => `controlPlane.service.${key}`.split('.')
-
-/**
- * Lists the fixed node ports of the control plane's Service, each with the path of its setting. `spec.ports`
- * replaces the ports of the chart.
- */
-function listNodePorts({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
-  const values = verdict.config?.overrides ?? {}
-  const [type, listedPorts, enabled] = ['spec.type', 'spec.ports', 'enabled'].map((key) =>
-    getAtPath(values, toServicePath(key)),
-  )
-  if ((type !== 'NodePort' && type !== 'LoadBalancer') || enabled === false) return new Map()
-  const listedPortKeys = Array.isArray(listedPorts)
-    ? listedPorts.map((_, index) => `spec.ports.${index}.nodePort`)
-    : []
-  const paths = (listedPortKeys.length > 0 ? listedPortKeys : ['httpsNodePort', 'kubeletNodePort']).map(
-    toServicePath,
-  )
-  return new Map(
-    paths.flatMap((path) => {
-      const port = getAtPath(values, path)
-      return typeof port === 'number' && port > 0 ? [[port, path] as const] : []
-    }),
-  )
-}
-
-function reportSharedPort(
+function findPortConflict(
   placement: Placement,
-  group: readonly Placement[],
+  hostPlacements: readonly Placement[],
   port: number,
   path: Path,
 ): Finding | null {
-  const others = group.filter(
-    ({ name, namespace }) => name !== placement.name || namespace !== placement.namespace,
+  const rivals = hostPlacements.filter(
+    (other) => other.pathsByNodePort.has(port) && !isSameRelease(other, placement),
   )
-  const onSameHost = others.find(({ host }) => host === placement.host)
-  const other = onSameHost ?? others[0]
-  const rule = other && documentedRules.find(({ id }) => id === 'nodeport-collision')
-  if (!other || !rule) return null
-  const names = [placement, other].map(({ name, namespace }) =>
-    placement.name === other.name ? `${namespace}/${name}` : name,
+  const certainRival = rivals.find((other) => other.certainHostKey === placement.certainHostKey)
+  const rival = certainRival ?? rivals[0]
+  if (!rival) return null
+  const rule = documentedRules.find(({ id }) => id === 'nodeport-collision')
+  if (!rule) return null
+  const hasSameName = placement.name === rival.name
+  const labels = [placement, rival].map(({ name, namespace }) =>
+    hasSameName ? `${namespace}/${name}` : name,
   )
-  const conflict = `${names.join(' and ')} both use node port ${port}`
+  const conflict = `${labels.join(' and ')} both use node port ${port}`
   return {
     ...getRuleFields(rule),
-    severity: onSameHost ? 'error' : 'warning',
+    severity: certainRival ? 'error' : 'warning',
     paths: [path],
-    message: onSameHost
+    message: certainRival
       ? `${conflict}, so Kubernetes will reject the second Service. Give each its own port.`
       : `${conflict}. If that is on one host cluster, Kubernetes will reject the second Service: give each its own port.`,
   }
 }
 
-/** Since chart 0.25, a virtual cluster cannot share its namespace. In 0.24, `reuseNamespace` allows it. */
-function needsOwnNamespace({ verdict, fixable }: CheckedFile): boolean {
-  // Values in the format before 0.20 are checked with a newer chart than the one that runs.
-  if (!verdict.config || fixable?.importResult.convertedFromDistro !== null) return false
-  const minor = parseMinorNumber(verdict.config.chart) ?? 0
-  return (
-    minor > 24 ||
-    (minor === 24 && getAtPath(verdict.config.overrides, ['experimental', 'reuseNamespace']) !== true)
-  )
+function isSameRelease(a: Placement, b: Placement): boolean {
+  return a.name === b.name && a.namespace === b.namespace
+}
+
+/** The rules of the user's team apply to the new findings too, and may change their severity. */
+function addFindings(release: CheckedFile, findings: readonly Finding[]): CheckedFile {
+  if (findings.length === 0) return release
+  const { verdict } = release
+  const adjustedFindings = applyTeamRules(findings, release.fixable?.team ?? null)
+  return {
+    ...release,
+    verdict: { ...verdict, findings: sortErrorsFirst([...adjustedFindings, ...verdict.findings]) },
+  }
 }

@@ -3,6 +3,7 @@ import {
   type DeriveOptions,
   type JsonObject,
   memoizePerObject,
+  type Path,
   listUnreadableSettings,
 } from '../../core/index.ts'
 import { memoize } from '../../repositories/index.ts'
@@ -18,22 +19,29 @@ export interface SurroundingFiles {
   readonly files: NamedTexts
   /** All files of the folder in which they were found. */
   readonly folder?: NamedTexts | undefined
-  /** Files that are not evaluated may add values. */
+  /** It is true if the installer may merge in values from files that we do not evaluate. */
   readonly isPartial?: boolean | undefined
 }
 
+/** Matches a line that starts with an action of a Go template, such as `{{- if .Values.enabled }}`. */
+const actionLinePattern = /^[ \t]*\{\{.*$/gm
+/** Matches an action within a line, such as `{{ .Release.Name }}`. */
+const inlineActionPattern = /\{\{[^{}]*\}\}/g
+
 /**
- * Returns the paths that unreadable values may set (`unseen`), and a lookup of the Kubernetes objects in the
- * same folder (`objectsBeside`).
+ * Returns the paths that unreadable values may set, and a lookup of the Kubernetes objects in the same
+ * folder.
  */
-export const describeSurroundings = (
+export function describeSurroundings(
   release: ImportedRelease,
-  { files, folder = files, isPartial }: SurroundingFiles,
-): Required<Pick<DeriveOptions, 'unreadablePaths' | 'findObjectsInFolder'>> => ({
-  // The empty path stands for all settings.
-  unreadablePaths: isPartial ? [[]] : listUnreadableSettings(release, files),
-  findObjectsInFolder: createObjectLookup(folder),
-})
+  inputs: SurroundingFiles,
+): Required<Pick<DeriveOptions, 'unreadablePaths' | 'findObjectsInFolder'>> {
+  const pathOfAllSettings: Path = []
+  return {
+    unreadablePaths: inputs.isPartial ? [pathOfAllSettings] : listUnreadableSettings(release, inputs.files),
+    findObjectsInFolder: createObjectLookup(inputs.folder ?? inputs.files),
+  }
+}
 
 /**
  * Returns a lookup of the objects in `files` by kind. It parses only the files that mention that kind, and
@@ -52,5 +60,6 @@ const createObjectLookup = memoizePerObject((files: NamedTexts) =>
  * Makes a wrapper chart's template parse as YAML: `release: {{ .Release.Name }}` gets a placeholder, and
  * `{{- if … }}` is dropped.
  */
-const stripTemplateActions = (text: string): string =>
-  text.replaceAll(/^[ \t]*\{\{.*$/gm, '').replaceAll(/\{\{[^{}]*\}\}/g, () => '${TEMPLATE}')
+function stripTemplateActions(text: string): string {
+  return text.replaceAll(actionLinePattern, '').replaceAll(inlineActionPattern, () => '${TEMPLATE}')
+}

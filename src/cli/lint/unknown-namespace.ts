@@ -9,117 +9,158 @@ import {
 } from '../../core/index.ts'
 import type { Config } from '../../core/config.ts'
 
-// A values file does not say in which namespace it is installed, so `lint` renders it with an example. This
-// module keeps that example out of the results: a printed command with a made-up namespace could reach
-// another virtual cluster.
-
-const placeholder = 'NAMESPACE'
-
-/** The chart is rendered again for each namespace that is tried, so their number is limited. */
-const maxCandidates = 8
+// A values file does not say in which namespace it is installed, so `lint` assumes one. This module keeps the
+// assumed namespace out of the results: a printed command with a made-up namespace could reach another
+// virtual cluster.
 
 /**
- * The parts of a release that the user did not specify, or null if the namespace is known. Example values are
- * used for them.
+ * Which names of the release are assumed, because the user did not give them; null if the namespace is known.
  */
 export type UnknownRelease = 'namespace' | 'name-and-namespace' | null
 
+type RuleResults = Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostCheckResults'>
+
+const namespacePlaceholder = 'NAMESPACE'
+
+/** The chart is rendered again for each namespace that is tried, so their number is limited. */
+const maxTriedNamespaces = 8
+
+const validNamespacePattern = /^[a-z0-9-]{1,63}$/
+/** Matches a key such as `namespace` or `targetNamespace`. */
+const namespaceKeyPattern = /namespace$/i
 /**
- * Runs `derive`. If the namespace is only assumed, messages and commands say NAMESPACE instead, and fixes
- * that would write it are left out.
+ * Matches the character that ends a part of a host name, as in `team-a.svc`, `team-a:443` or `team-a/path`.
+ */
+const hostnamePartEndPattern = /[.:/]/
+
+/**
+ * Renders the chart and runs the rules. If the namespace is only assumed, messages and commands say NAMESPACE
+ * instead, and fixes that would write it are left out.
  */
 export function deriveWithoutAssumedNames(
   config: Config,
-  version: LoadedChart,
-  environment: DeriveOptions,
-  unknownNames: UnknownRelease,
-): Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostCheckResults'> {
-  const view = derive(config, version, environment)
+  chart: LoadedChart,
+  options: DeriveOptions,
+  assumedNames: UnknownRelease,
+): RuleResults {
+  const results = derive(config, chart, options)
+  if (assumedNames === null) return results
   const { namespace } = config.release
-  // If the values themselves mention the example namespace, it is left as it is.
-  if (unknownNames === null || JSON.stringify(config.overrides).includes(namespace)) return view
-  const hideNamespace = (text: string): string => text.replaceAll(namespace, placeholder)
-  const isUsable = (fix: Fix | undefined): fix is Fix =>
-    fix !== undefined && !JSON.stringify(fix.patch).includes(namespace)
-  const certainFindings =
-    unknownNames === 'namespace'
-      ? dropNamespaceDependent(view.findings, config, version, environment)
-      : view.findings
-  const findings = certainFindings.map(({ fix, alternatives, ...finding }) => ({
-    ...finding,
-    message: hideNamespace(finding.message),
-    ...(isUsable(fix) && { fix }),
-    ...(alternatives && { alternatives: alternatives.filter(isUsable) }),
-  }))
-  const checks = view.manualHostChecks.map(({ help, ...check }): HostCheck => ({
-    ...check,
-    title: hideNamespace(check.title),
-    command: hideNamespace(check.command),
-    ...(help && { help: { ...help, text: hideNamespace(help.text) } }),
-  }))
-  return { findings, manualHostChecks: checks, hostCheckResults: view.hostCheckResults }
+  const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
+  if (isMentionedInValues) return results
+
+  // Other namespaces are tried only if the release name is real. They are guessed partly from that name.
+  const isNameKnown = assumedNames === 'namespace'
+  const findings = isNameKnown
+    ? dropNamespaceDependentFindings(results.findings, config, chart, options)
+    : results.findings
+  return {
+    findings: findings.map((finding) => hideNamespaceInFinding(finding, namespace)),
+    manualHostChecks: results.manualHostChecks.map((check) => hideNamespaceInHostCheck(check, namespace)),
+    hostCheckResults: results.hostCheckResults,
+  }
 }
 
-const getFindingKey = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths[0]])
+function hideNamespaceInFinding({ fix, alternatives, ...otherFields }: Finding, namespace: string): Finding {
+  const avoidsNamespace = ({ patch }: Fix): boolean => !JSON.stringify(patch).includes(namespace)
+  let finding: Finding = {
+    ...otherFields,
+    message: otherFields.message.replaceAll(namespace, namespacePlaceholder),
+  }
+  if (fix && avoidsNamespace(fix)) finding = { ...finding, fix }
+  if (alternatives) finding = { ...finding, alternatives: alternatives.filter(avoidsNamespace) }
+  return finding
+}
+
+function hideNamespaceInHostCheck({ help, ...otherFields }: HostCheck, namespace: string): HostCheck {
+  const hideNamespace = (text: string): string => text.replaceAll(namespace, namespacePlaceholder)
+  const check = {
+    ...otherFields,
+    title: hideNamespace(otherFields.title),
+    command: hideNamespace(otherFields.command),
+  }
+  return help ? { ...check, help: { ...help, text: hideNamespace(help.text) } } : check
+}
 
 /**
- * Drops the findings that only the assumed namespace causes. For example, a value that mentions `shop.team-a`
- * may be right for the namespace `team-a`. So the rules run again for each namespace that a finding's value
- * mentions, and the finding stays only if it appears each time.
+ * Drops the findings about the assumed namespace itself, and those that only it causes. For example, a value
+ * that mentions `shop.team-a` may be right for the namespace `team-a`. So the rules run again for each
+ * namespace that a finding's value mentions, and the finding stays only if it appears each time.
  */
-function dropNamespaceDependent(
-  findings: readonly Finding[],
+function dropNamespaceDependentFindings(
+  allFindings: readonly Finding[],
   config: Config,
-  version: LoadedChart,
-  environment: DeriveOptions,
+  chart: LoadedChart,
+  options: DeriveOptions,
 ): readonly Finding[] {
-  // Guess other namespaces for each finding.
-  const candidateFindings = findings.filter(({ configField }) => configField !== 'release.namespace')
-  const namespacesByFinding = new Map(
-    candidateFindings.map((finding) => [finding, guessNamespaces(finding, config)]),
-  )
-  const ids = new Set(
-    candidateFindings.flatMap((finding) => (namespacesByFinding.get(finding)?.length ? [finding.rule] : [])),
-  )
-  const rulesToRepeat = rules.filter(({ id }) => ids.has(id))
+  const candidates = allFindings
+    .filter(({ configField }) => configField !== 'release.namespace')
+    .map((finding) => ({ finding, namespaces: guessNamespaces(finding, config) }))
+  const doubtfulCandidates = candidates.filter(({ namespaces }) => namespaces.length > 0)
+  const doubtfulRuleIds = new Set(doubtfulCandidates.map(({ finding }) => finding.rule))
+  const rulesToRun = rules.filter(({ id }) => doubtfulRuleIds.has(id))
+  const guessedNamespaces = new Set(doubtfulCandidates.flatMap(({ namespaces }) => namespaces))
+  const findingKeysByNamespace = runRulesInNamespaces([...guessedNamespaces], config, chart, {
+    ...options,
+    rulesToRun,
+  })
 
-  // Run those rules again in each of these namespaces.
-  const candidates = [...new Set([...namespacesByFinding.values()].flat())].slice(0, maxCandidates)
-  const findingKeysByNamespace = new Map(
-    candidates.map((namespace) => {
-      const moved = { ...config, release: { ...config.release, namespace } }
-      return [
-        namespace,
-        new Set(
-          derive(moved, version, { ...environment, rulesToRun: rulesToRepeat }).findings.map(getFindingKey),
-        ),
-      ]
-    }),
-  )
+  const disappearsInNamespace = (finding: Finding, namespace: string): boolean => {
+    const findingKeys = findingKeysByNamespace.get(namespace)
+    const wasTried = findingKeys !== undefined && rulesToRun.some(({ id }) => id === finding.rule)
+    return wasTried && !findingKeys.has(getFindingKey(finding))
+  }
+  return candidates
+    .filter(
+      ({ finding, namespaces }) => !namespaces.some((namespace) => disappearsInNamespace(finding, namespace)),
+    )
+    .map(({ finding }) => finding)
+}
 
-  // Keep the findings that appeared every time. A namespace that was not tried does not count.
-  return candidateFindings.filter(
-    (finding) =>
-      !rulesToRepeat.some(({ id }) => id === finding.rule) ||
-      (namespacesByFinding.get(finding) ?? []).every(
-        (namespace) => findingKeysByNamespace.get(namespace)?.has(getFindingKey(finding)) ?? true,
-      ),
-  )
+/** Returns the keys of the findings that the release would have in each namespace. */
+function runRulesInNamespaces(
+  namespaces: readonly string[],
+  config: Config,
+  chart: LoadedChart,
+  options: DeriveOptions,
+): ReadonlyMap<string, ReadonlySet<string>> {
+  const findingKeysByNamespace = new Map<string, ReadonlySet<string>>()
+  for (const namespace of namespaces.slice(0, maxTriedNamespaces)) {
+    const configInNamespace = { ...config, release: { ...config.release, namespace } }
+    const { findings } = derive(configInNamespace, chart, options)
+    findingKeysByNamespace.set(namespace, new Set(findings.map(getFindingKey)))
+  }
+  return findingKeysByNamespace
+}
+
+function getFindingKey({ rule, paths }: Finding): string {
+  return JSON.stringify([rule, paths[0]])
 }
 
 /**
- * Lists the words in a finding's value that may be a namespace: in `NAME.NAMESPACE`, in `NAMESPACE/NAME`, or
- * as the value of a key that ends in "namespace".
+ * Lists the words in a finding's setting that may be a namespace: in `RELEASE.NAMESPACE`, in
+ * `NAMESPACE/NAME`, or as the value of a key that ends in "namespace".
  */
-function guessNamespaces({ paths: [path = []] }: Finding, { overrides, release }: Config): readonly string[] {
+function guessNamespaces({ paths }: Finding, { overrides, release }: Config): readonly string[] {
+  const [path = []] = paths
   const key = path.at(-1) ?? ''
   const value = getAtPath(overrides, path)
   const text = typeof value === 'string' ? value : ''
-  const afterName = text.split(`${release.name}.`)[1]?.split(/[.:/]/)[0]
-  const beforeSlash = [key, text].map((word) => (word.includes('/') ? word.split('/')[0] : undefined))
-  const wholeValue = /namespace$/i.test(key) ? text : undefined
-  const validNamespace = /^[a-z0-9-]{1,63}$/
-  return [afterName, ...beforeSlash, wholeValue].filter(
-    (word): word is string => word !== undefined && validNamespace.test(word),
-  )
+  const words = [
+    findWordAfterReleaseName(text, release.name),
+    findWordBeforeSlash(key),
+    findWordBeforeSlash(text),
+    namespaceKeyPattern.test(key) ? text : undefined,
+  ]
+  return words.filter((word) => word !== undefined).filter((word) => validNamespacePattern.test(word))
+}
+
+/** For the release `shop`, finds `team-a` in `https://shop.team-a.svc:443`. */
+function findWordAfterReleaseName(text: string, releaseName: string): string | undefined {
+  const [, textAfterName] = text.split(`${releaseName}.`)
+  return textAfterName?.split(hostnamePartEndPattern)[0]
+}
+
+function findWordBeforeSlash(text: string): string | undefined {
+  return text.includes('/') ? text.split('/')[0] : undefined
 }

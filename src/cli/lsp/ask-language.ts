@@ -19,50 +19,26 @@ interface Position {
   readonly character: number
 }
 
-/** Loads the settings and help texts of a chart version. */
-async function loadLanguage(chart: string): Promise<LanguageData | null> {
-  const version = await loadBuiltInChart(chart)
-  if (!version) return null
-  const [lifetimes, settings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
-  return { catalog: version.catalog, lifetimes, settings, help: findHelpText }
+/** The values around the cursor, as if they were a file of their own. */
+interface ValuesAtCursor {
+  readonly valuesText: string
+  readonly cursorOffset: number
+  /** The number of columns that were removed from each line. */
+  readonly indent: number
+  readonly settingsReference: LanguageData
 }
-
-/**
- * Calls `answer` with the values around a position. Returns null outside of values. `indent` is the number of
- * columns that were removed from each line.
- */
-async function askAtPosition<Answer>(
-  text: string,
-  position: Position,
-  chart: string,
-  answer: (values: string, offset: number, language: LanguageData) => Answer,
-): Promise<{ readonly found: Answer; readonly indent: number } | null> {
-  const block = findValuesBlock(text, position.line)
-  const language = block && (await loadLanguage(chart))
-  if (!block || !language) return null
-  const lines = block.text.split('\n').slice(0, position.line)
-  const before = lines.reduce((sum, line) => sum + line.length + 1, 0)
-  const offset = Math.min(before + Math.max(0, position.character - block.indent), block.text.length)
-  return { found: answer(block.text, offset, language), indent: block.indent }
-}
-
-const shiftRange = <Range extends Completion['range']>(range: Range, indent: number): Range => ({
-  ...range,
-  startColumn: range.startColumn + indent,
-  endColumn: range.endColumn + indent,
-})
 
 export async function completeText(
   text: string,
   position: Position,
-  chart: string,
+  chartMinor: string,
 ): Promise<readonly Completion[]> {
-  const answer = await askAtPosition(text, position, chart, listCompletions)
-  if (!answer) return []
-  const { found, indent } = answer
-  return found.map((completion) => ({
+  const values = await loadValuesAtCursor(text, position, chartMinor)
+  if (!values) return []
+  const { valuesText, cursorOffset, settingsReference, indent } = values
+  return listCompletions(valuesText, cursorOffset, settingsReference).map((completion) => ({
     ...completion,
-    range: shiftRange(completion.range, indent),
+    range: indentRange(completion.range, indent),
     insert: completion.insert.replaceAll('\n', `\n${' '.repeat(indent)}`),
   }))
 }
@@ -70,8 +46,45 @@ export async function completeText(
 export async function describeHoveredSetting(
   text: string,
   position: Position,
-  chart: string,
+  chartMinor: string,
 ): Promise<Hover | null> {
-  const answer = await askAtPosition(text, position, chart, findHover)
-  return answer?.found ? { ...answer.found, range: shiftRange(answer.found.range, answer.indent) } : null
+  const values = await loadValuesAtCursor(text, position, chartMinor)
+  if (!values) return null
+  const hover = findHover(values.valuesText, values.cursorOffset, values.settingsReference)
+  if (!hover) return null
+  return { ...hover, range: indentRange(hover.range, values.indent) }
+}
+
+/** Returns null if the cursor is outside of the values, or if the chart version is unknown. */
+async function loadValuesAtCursor(
+  text: string,
+  cursor: Position,
+  chartMinor: string,
+): Promise<ValuesAtCursor | null> {
+  const block = findValuesBlock(text, cursor.line)
+  if (!block) return null
+  const settingsReference = await loadSettingsReference(chartMinor)
+  if (!settingsReference) return null
+
+  // The lines outside the block are blanked, not removed, so the cursor has the same line number in it.
+  const earlierLines = block.text.split('\n').slice(0, cursor.line)
+  const lineStartOffset = earlierLines.reduce((sum, line) => sum + line.length + 1, 0)
+  const column = Math.max(0, cursor.character - block.indent)
+  const cursorOffset = Math.min(lineStartOffset + column, block.text.length)
+  return { valuesText: block.text, cursorOffset, indent: block.indent, settingsReference }
+}
+
+/**
+ * Loads the settings of a chart version, their help texts, and the chart versions in which each setting
+ * exists.
+ */
+async function loadSettingsReference(chartMinor: string): Promise<LanguageData | null> {
+  const chart = await loadBuiltInChart(chartMinor)
+  if (!chart) return null
+  const [lifetimes, settings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
+  return { catalog: chart.catalog, lifetimes, settings, help: findHelpText }
+}
+
+function indentRange<Range extends Completion['range']>(range: Range, indent: number): Range {
+  return { ...range, startColumn: range.startColumn + indent, endColumn: range.endColumn + indent }
 }

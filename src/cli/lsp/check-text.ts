@@ -4,60 +4,81 @@ import type { CheckedFile } from '../lint/check.ts'
 import { isProminent, locateFindings, type LocatedFinding } from '../lint/locate.ts'
 import { runLint } from '../operations/lint.ts'
 
-// Runs `lint` on a text that is open in an editor, and applies fixes to it.
+// For the language server: runs `lint` on a document that is open in an editor, and applies fixes to its
+// text.
 
-/** A finding at its place in the text, and the configuration that it belongs to. */
+/** A finding with its position in the document, and the release that it belongs to. */
 export interface TextFinding extends LocatedFinding {
   readonly from: CheckedFile
 }
 
-/** What completion and hover need to know about a text. */
+/** What completion and hover need to know about a document. */
 export interface TextLanguage {
   readonly chart: string
-  /** Whether the whole text is values. */
+  /** It is false if the values are inside something else, such as a HelmRelease. */
   readonly isValues: boolean
 }
 
-/**
- * Returns the findings of `lint` for an open text, without those about values in other files. `language` is
- * null unless the text is readable and about vCluster.
- * @throws UsageError if the rules of the team cannot be read
- */
-export async function checkText(
-  io: Io,
-  file: string,
-  text: string,
-): Promise<{ readonly findings: readonly TextFinding[]; readonly language: TextLanguage | null }> {
-  const { configurations: checked } = await runLint(
-    { paths: [{ name: file, text }], skipOtherFiles: true },
-    { readFile: (path) => io.readFile(path), ...(io.folder !== undefined && { folder: io.folder }) },
-  )
-  const findings = checked.flatMap((checkedFile) => {
-    const { name, verdict, find = () => null } = checkedFile
-    const prominent = verdict.findings.filter((finding) => isProminent(finding, verdict.checks, find))
-    return locateFindings(name, prominent, find)
-      .filter((located) => located.file === file)
-      .map((located) => ({ ...located, from: checkedFile }))
-  })
-  // `opened` is the loaded release. The first one that can be read decides the language.
-  const [language = null] = checked.flatMap(({ opened: { importResult }, chart }) =>
-    importResult.ok ? [{ chart: chart.catalog.minor, isValues: importResult.isValuesFile }] : [],
-  )
-  return { findings, language }
+export interface DocumentLintResult {
+  readonly findings: readonly TextFinding[]
+  /** Null unless the document is readable and about vCluster. */
+  readonly valuesInfo: TextLanguage | null
 }
 
 /**
- * Returns the whole text after a fix. Returns null if the fix changes no value, or if the values cannot be
- * replaced where they are.
+ * Lints the text that the editor has for a file, which may not be saved yet.
+ * @throws UsageError if the rules of the team cannot be read
  */
-export async function applyFixToText({ from }: TextFinding, fix: Fix): Promise<string | null> {
-  const { opened, verdict } = from
-  const { config } = verdict
-  const { importResult } = opened
+export async function checkText(io: Io, filePath: string, text: string): Promise<DocumentLintResult> {
+  const document = { name: filePath, text }
+  const fileAccess = { readFile: (path: string) => io.readFile(path) }
+  const lintIo = io.folder === undefined ? fileAccess : { ...fileAccess, folder: io.folder }
+  // With `skipOtherFiles`, a document that is not about vCluster gives an empty result instead of an error.
+  const lintResult = await runLint({ paths: [document], skipOtherFiles: true }, lintIo)
+  const releases = lintResult.configurations
+  return {
+    findings: releases.flatMap((release) => listFindingsInFile(release, filePath)),
+    valuesInfo: findValuesInfo(releases),
+  }
+}
+
+/** Lists the findings that `lint` would print by default, without those about values in other files. */
+function listFindingsInFile(release: CheckedFile, filePath: string): readonly TextFinding[] {
+  const { verdict } = release
+  const locateValue = release.find ?? (() => null)
+  const printedFindings = verdict.findings.filter((finding) =>
+    isProminent(finding, verdict.checks, locateValue),
+  )
+  return locateFindings(release.name, printedFindings, locateValue)
+    .filter((locatedFinding) => locatedFinding.file === filePath)
+    .map((locatedFinding): TextFinding => ({ ...locatedFinding, from: release }))
+}
+
+/** A document may have several releases. The first one that can be read decides. */
+function findValuesInfo(releases: readonly CheckedFile[]): TextLanguage | null {
+  for (const release of releases) {
+    const { importResult } = release.opened
+    if (importResult.ok) return { chart: release.chart.catalog.minor, isValues: importResult.isValuesFile }
+  }
+  return null
+}
+
+/**
+ * Returns the whole text of the document after a fix. Returns null if the fix changes nothing, or if the
+ * values cannot be replaced where they are.
+ */
+export async function applyFixToText(documentFinding: TextFinding, fix: Fix): Promise<string | null> {
+  const { config } = documentFinding.from.verdict
+  const loadedRelease = documentFinding.from.opened
+  const { importResult } = loadedRelease
   if (!config || !importResult.ok) return null
-  const { overrides } = apply(config, fix.patch)
-  // `damage` is text that Helm cannot read. Rewriting repairs it, even if no value changes.
-  if (overrides === config.overrides && importResult.syntaxDefects.length === 0) return null
-  const replaced = await opened.rewriteValuesInFile(importResult, overrides)
-  return replaced?.isExact ? opened.restoreWholeFile(replaced.text) : null
+
+  const fixedValues = apply(config, fix.patch).overrides
+  // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
+  const hasChanges = fixedValues !== config.overrides || importResult.syntaxDefects.length > 0
+  if (!hasChanges) return null
+
+  const rewrittenFile = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
+  const isRestOfFileKept = rewrittenFile !== null && rewrittenFile.isExact
+  return isRestOfFileKept ? loadedRelease.restoreWholeFile(rewrittenFile.text) : null
 }

@@ -8,9 +8,9 @@ import { toSourceUrl } from './source-address.ts'
 
 // Converts our findings to the diagnostics of the Language Server Protocol.
 
-const source = 'vcluster-wizard'
+const toolName = 'vcluster-wizard'
 
-const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
+const editorSeverities: Readonly<Record<Severity, DiagnosticSeverity>> = {
   error: DiagnosticSeverity.Error,
   warning: DiagnosticSeverity.Warning,
   info: DiagnosticSeverity.Information,
@@ -31,17 +31,19 @@ const limitToFirstLine = ({ start, end }: Range): Range =>
     ? { start, end }
     : { start, end: { line: start.line, character: uinteger.MAX_VALUE } }
 
-export function toDiagnostic({ finding, span, from: checkedFile }: TextFinding): Diagnostic {
-  // If a header comment has decided the chart version, the message says so.
-  const header = checkedFile.headerVersion ? describeHeaderVersion(checkedFile.headerVersion) : ''
-  const href = finding.docs.map(toSourceUrl).find((address) => address !== null)
+export function toDiagnostic(documentFinding: TextFinding): Diagnostic {
+  const { finding, span } = documentFinding
+  // If a comment at the top of the file has decided the chart version, the message says so.
+  const { headerVersion } = documentFinding.from
+  const versionSentence = headerVersion ? describeHeaderVersion(headerVersion) : ''
+  const documentationUrl = finding.docs.map(toSourceUrl).find((url) => url !== null)
   return {
     range: limitToFirstLine(toEditorRange(span)),
-    severity: severities[finding.severity],
-    source,
+    severity: editorSeverities[finding.severity],
+    source: toolName,
     code: finding.rule,
-    ...(href && { codeDescription: { href } }),
-    message: [finding.message, finding.why, header].filter((line) => line !== '').join('\n'),
+    ...(documentationUrl && { codeDescription: { href: documentationUrl } }),
+    message: [finding.message, finding.why, versionSentence].filter((line) => line !== '').join('\n'),
   }
 }
 
@@ -52,7 +54,7 @@ const createLineError = (line: number, column: number, message: string): Diagnos
     end: { line: line - 1, character: uinteger.MAX_VALUE },
   },
   severity: DiagnosticSeverity.Error,
-  source,
+  source: toolName,
   message,
 })
 

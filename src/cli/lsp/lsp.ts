@@ -9,15 +9,19 @@ Editors start this command, and talk to it over standard input and output. docs/
 defaults of your team, as "lint" does.
 `
 
+/**
+ * Matches the arguments that editors add: `--stdio`, `--clientProcessId=123`, or `--clientProcessId` and
+ * `123` as two arguments. The connection uses that process ID to exit when the editor does.
+ */
+const editorArgumentPattern = /^(?:--stdio|--clientProcessId(?:=\d+)?|\d+)$/
+
 /** `vcluster-wizard lsp`. The server is loaded on demand, so that other commands start without it. */
 export const lspCommand: CliCommand = {
   help,
   options: {},
   run: async (args, io) => {
-    // Editors add these options of the protocol. The connection uses the editor's process ID to exit when the
-    // editor does.
-    const unknownOptions = args.filter((arg) => !/^(?:--stdio|--clientProcessId(?:=\d+)?|\d+)$/.test(arg))
-    if (unknownOptions.length > 0) throw new UsageError(`unknown option ${unknownOptions[0]}`)
+    const unknownOption = args.find((arg) => !editorArgumentPattern.test(arg))
+    if (unknownOption !== undefined) throw new UsageError(`unknown option ${unknownOption}`)
     const { serveEditor } = await import('./serve-editor.ts')
     await serveEditor(io)
     return 0

@@ -8,23 +8,24 @@ import type { Io } from '../command.ts'
 /** The longest text that a tool accepts has 20 MiB, and grows when it is escaped. */
 const defaultMaxCharacters = 64 * 1024 ** 2
 
-/** This much is kept of both ends of a message that is too long, to find its ID for the error. */
+/** Of a message that is too long, this many characters are kept at each end, to find its ID for the error. */
 const edgeCharacters = 512
 
-// `idAtStart` matches `{"jsonrpc": "2.0", "id": 7,` and `idAtEnd` matches `, "id": 7}`.
-const scalar = String.raw`(?:-?\d+|"[^"\\]*")`
-const field = String.raw`\s*"\w+"\s*:\s*${scalar}\s*`
-const idField = String.raw`\s*"id"\s*:\s*(${scalar})\s*`
-const idAtStart = new RegExp(String.raw`^\s*\{(?:${field},)*${idField},`)
-const idAtEnd = new RegExp(String.raw`,${idField}(?:,${field})*\}\s*$`)
+const scalarPattern = String.raw`(?:-?\d+|"[^"\\]*")`
+const fieldPattern = String.raw`\s*"\w+"\s*:\s*${scalarPattern}\s*`
+const idFieldPattern = String.raw`\s*"id"\s*:\s*(${scalarPattern})\s*`
+/** Matches `{"jsonrpc": "2.0", "id": 7,` and captures the ID. */
+const idAtStartPattern = new RegExp(String.raw`^\s*\{(?:${fieldPattern},)*${idFieldPattern},`)
+/** Matches `, "id": 7}` and captures the ID. */
+const idAtEndPattern = new RegExp(String.raw`,${idFieldPattern}(?:,${fieldPattern})*\}\s*$`)
 
 /**
  * Finds the ID of a request in its first or last characters. It stands either before or after the parameters.
  */
-function findRequestId(start: string, end: string): string | number | undefined {
-  const id = idAtStart.exec(start)?.[1] ?? idAtEnd.exec(end)?.[1]
-  if (id === undefined) return undefined
-  return id.startsWith('"') ? id.slice(1, -1) : Number(id)
+function findRequestId(lineStart: string, lineEnd: string): string | number | undefined {
+  const idJson = idAtStartPattern.exec(lineStart)?.[1] ?? idAtEndPattern.exec(lineEnd)?.[1]
+  if (idJson === undefined) return undefined
+  return idJson.startsWith('"') ? idJson.slice(1, -1) : Number(idJson)
 }
 
 /**
@@ -37,15 +38,15 @@ export class LineTransport implements Transport {
   onclose?: () => void
 
   readonly #io: Pick<Io, 'stdin' | 'out'>
-  readonly #maxLength: number
+  readonly #maxCharacters: number
   /** The current line; only its end if it is too long. */
   #line = ''
-  /** The start of the current line if it is too long. */
-  #start: string | null = null
+  /** Null unless the current line is too long. */
+  #oversizedLineStart: string | null = null
 
-  constructor(io: Pick<Io, 'stdin' | 'out'>, maxLength = defaultMaxCharacters) {
+  constructor(io: Pick<Io, 'stdin' | 'out'>, maxCharacters = defaultMaxCharacters) {
     this.#io = io
-    this.#maxLength = maxLength
+    this.#maxCharacters = maxCharacters
   }
 
   start(): Promise<void> {
@@ -65,9 +66,9 @@ export class LineTransport implements Transport {
   async listen(): Promise<void> {
     const decoder = new TextDecoder()
     for await (const chunk of this.#io.stdin) {
-      const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n')
-      this.#append(first)
-      for (const text of others) {
+      const [restOfLine = '', ...newLines] = decoder.decode(chunk, { stream: true }).split('\n')
+      this.#append(restOfLine)
+      for (const text of newLines) {
         await this.#endLine()
         this.#append(text)
       }
@@ -77,17 +78,21 @@ export class LineTransport implements Transport {
 
   #append(text: string): void {
     this.#line += text
-    if (this.#line.length <= this.#maxLength) return
-    this.#start ??= this.#line.slice(0, edgeCharacters)
+    if (this.#line.length <= this.#maxCharacters) return
+    this.#oversizedLineStart ??= this.#line.slice(0, edgeCharacters)
     this.#line = this.#line.slice(-edgeCharacters)
   }
 
   async #endLine(): Promise<void> {
-    const [start, line] = [this.#start, this.#line]
-    this.#start = null
+    const line = this.#line
+    const oversizedLineStart = this.#oversizedLineStart
+    this.#oversizedLineStart = null
     this.#line = ''
-    if (start !== null) await this.#reject(findRequestId(start, line.slice(-edgeCharacters)))
-    else if (line !== '') this.#receive(line)
+    if (oversizedLineStart !== null) {
+      await this.#rejectOversizedRequest(findRequestId(oversizedLineStart, line.slice(-edgeCharacters)))
+    } else if (line !== '') {
+      this.#receive(line)
+    }
   }
 
   #receive(line: string): void {
@@ -98,8 +103,8 @@ export class LineTransport implements Transport {
     }
   }
 
-  #reject(id: string | number | undefined): Promise<void> {
-    const message = `The request has more than ${this.#maxLength} characters. Send a shorter text.`
+  #rejectOversizedRequest(id: string | number | undefined): Promise<void> {
+    const message = `The request has more than ${this.#maxCharacters} characters. Send a shorter text.`
     const error = { code: ErrorCode.InvalidRequest, message }
     return this.send({ jsonrpc: '2.0', ...(id !== undefined && { id }), error })
   }

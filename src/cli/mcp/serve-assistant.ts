@@ -12,7 +12,7 @@ import { diagnoseTool, explainTool, lintTool, planTool, renderTool, whatifTool }
 const maxValuesCharacters = 1024 ** 2
 const maxPastedCharacters = 20 * 1024 ** 2
 
-const values = z
+const valuesSchema = z
   .string()
   .max(maxValuesCharacters)
   .describe('The text of a values file (vcluster.yaml), HelmRelease or Argo CD Application')
@@ -32,7 +32,7 @@ const hostFields = {
   zones: z.int().min(0).optional().describe('Availability zones of these nodes'),
 }
 
-const readOnly = { readOnlyHint: true, openWorldHint: false }
+const readOnlyAnnotations = { readOnlyHint: true, openWorldHint: false }
 
 /** Creates the server. Each tool answers like the command of the same name. */
 function createServer(): McpServer {
@@ -44,12 +44,12 @@ function createServer(): McpServer {
       description:
         'Finds settings that do not exist, values that Helm, Kubernetes or vCluster will reject, and risky settings, with their lines, reasons and fixes. Use it after each change of a vcluster.yaml.',
       inputSchema: {
-        values,
+        values: valuesSchema,
         ...releaseFields,
         ...hostFields,
         upgrade: z.boolean().optional().describe('The release exists already'),
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     lintTool,
   )
@@ -60,14 +60,14 @@ function createServer(): McpServer {
       description:
         'Lists the Kubernetes objects that Helm would create from these values, or shows one of them exactly as Helm renders it.',
       inputSchema: {
-        values,
+        values: valuesSchema,
         ...releaseFields,
         object: z
           .string()
           .optional()
           .describe('The object to show: StatefulSet/my-vcluster. Without it, all are listed'),
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     renderTool,
   )
@@ -78,15 +78,17 @@ function createServer(): McpServer {
       description:
         'Says what a change or upgrade does to a running virtual cluster, what it would break, and the commands to apply it safely.',
       inputSchema: {
-        from: values.describe('The values that run now, or their HelmRelease, Application or Helm command'),
-        to: values.describe('The new values, in any of these forms'),
+        from: valuesSchema.describe(
+          'The values that run now, or their HelmRelease, Application or Helm command',
+        ),
+        to: valuesSchema.describe('The new values, in any of these forms'),
         fromChart: z
           .string()
           .optional()
           .describe('The chart version that runs now. Without it, the plan has to assume one'),
         ...releaseFields,
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     planTool,
   )
@@ -96,13 +98,13 @@ function createServer(): McpServer {
       title: 'Simulate a failure',
       description: 'Says what still works after nodes or zones fail, for how long, and what to do.',
       inputSchema: {
-        values,
+        values: valuesSchema,
         ...releaseFields,
         ...hostFields,
         nodeOff: z.array(z.string()).optional().describe('Nodes that fail: ["1"]'),
         zoneOff: z.array(z.string()).optional().describe('Zones that fail: ["a"]'),
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     whatifTool,
   )
@@ -114,9 +116,9 @@ function createServer(): McpServer {
         'Finds the cause of an error in pasted pods, events, logs, or output of Helm, Flux, Argo CD, kubectl or vcluster, with steps that keep the data.',
       inputSchema: {
         text: z.string().max(maxPastedCharacters).describe('The pasted text'),
-        values: values.optional(),
+        values: valuesSchema.optional(),
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     diagnoseTool,
   )
@@ -134,7 +136,7 @@ function createServer(): McpServer {
           .describe('In place of a rule: a path such as sync.toHost.ingresses, or a question'),
         chart: z.string().optional().describe('vCluster chart version of the settings, such as 0.38'),
       },
-      annotations: readOnly,
+      annotations: readOnlyAnnotations,
     },
     explainTool,
   )

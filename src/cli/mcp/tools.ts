@@ -5,7 +5,6 @@ import { lintOptions } from '../lint/options.ts'
 import { runDiagnosis } from '../operations/diagnose.ts'
 import { explainTopic } from '../operations/explain.ts'
 import { formatLintText, runLint } from '../operations/lint.ts'
-import type { WithNotes } from '../operations/notes.ts'
 import { planChange } from '../operations/plan.ts'
 import { renderObjects, renderOptions } from '../operations/render.ts'
 import { createTextInput } from '../operations/text-input.ts'
@@ -19,94 +18,120 @@ import { whatifOptions } from '../whatif/options.ts'
 import { formatWhatif } from '../whatif/report.ts'
 
 // The tools of the MCP server. They get no access to files, so they read only the texts of the request.
+// Further fields of a request are the options of the command with the same name.
 
-interface ToolAnswer extends WithNotes {
+interface ToolAnswer {
+  /** It is empty if the values are rejected. The reasons are then in `stderrLines`. */
   readonly text: string
-  /** The text is an object as it gets installed, so it keeps its secrets. */
-  readonly isExact?: true
+  /** What the command would print on standard error. It is appended to the text. */
+  readonly stderrLines: readonly string[]
+  /** The text shows rendered objects or their names as they get installed, so it is not redacted. */
+  readonly shouldKeepSecrets?: true
   /** The request was wrong. */
   readonly isError?: true
 }
 
-const toToolResult = (text: string, isError: boolean): CallToolResult => ({
-  content: [{ type: 'text', text }],
-  isError,
-})
-
-/** Runs a tool, and returns its text and notes, or its error, without the secrets of the inputs. */
-async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Promise<CallToolResult> {
-  const secrets = new KnownSecrets()
-  try {
-    const { text, notes, isExact, isError = false } = await tool(secrets)
-    return toToolResult(
-      `${isExact ? text : secrets.hide(text)}${secrets.hide(notes.join(''))}`.trim(),
-      isError,
-    )
-  } catch (error) {
-    return toToolResult(secrets.hide(getErrorMessage(error)), true)
-  }
+interface ValuesRequest {
+  readonly values: string
 }
 
-/** The text fields of a request: `Texts<'values', 'object'>` must have `values`, and may have `object`. */
-type Texts<Needed extends string, Optional extends string = never> = Record<Needed, string> &
-  Partial<Record<Optional, string | undefined>>
+interface RenderRequest extends ValuesRequest {
+  /** The ID of the object to show, such as `StatefulSet/my-vcluster`. */
+  readonly object?: string | undefined
+}
 
-const toValuesInput = (text: string) => [createTextInput('values', text)]
+interface PlanRequest {
+  readonly from: string
+  readonly to: string
+}
 
-export const lintTool = ({ values, ...options }: Texts<'values'>) =>
+interface DiagnoseRequest {
+  readonly text: string
+  readonly values?: string | undefined
+}
+
+interface ExplainRequest {
+  readonly rule?: string | undefined
+  readonly query?: string | undefined
+  readonly chart?: string | undefined
+}
+
+export const lintTool = ({ values, ...options }: ValuesRequest) =>
   runTool(async (secrets) => {
-    const result = await runLint(
-      { ...checkOptions(lintOptions, options), file: toValuesInput(values) },
-      { secrets },
-    )
-    return { text: formatLintText(result, { verbose: true }), notes: result.notes }
+    const input = { ...checkOptions(lintOptions, options), file: toValuesFiles(values) }
+    const result = await runLint(input, { secrets })
+    return { text: formatLintText(result, { verbose: true }), stderrLines: result.notes }
   })
 
 /** Lists the objects or shows one of them, because all together are too long for an answer. */
-export const renderTool = ({ values, object, ...options }: Texts<'values', 'object'>) =>
+export const renderTool = ({ values, object: objectId, ...options }: RenderRequest) =>
   runTool(async (secrets) => {
-    const input = { ...checkOptions(renderOptions, options), file: toValuesInput(values) }
+    const input = { ...checkOptions(renderOptions, options), file: toValuesFiles(values) }
     const result = await renderObjects(input, { secrets })
-    const { notes } = result
-    if (!result.ok) return { text: '', notes }
-    const objects = result.output.docs.flatMap((doc) => (doc.object ? [doc.object] : []))
-    const list = `${objects.map(formatObjectId).join('\n')}\n\n`
-    if (object === undefined) return { text: list, notes, isExact: true }
-    const found = objects.find((candidate) => formatObjectId(candidate) === object)
-    if (found) return { text: `${JSON.stringify(found, null, 2)}\n\n`, notes, isExact: true }
-    return { text: `There is no ${object}. The objects are:\n${list}`, notes, isError: true }
+    const stderrLines = result.notes
+    if (!result.ok) return { text: '', stderrLines }
+
+    const objects = result.output.docs.flatMap((manifest) => (manifest.object ? [manifest.object] : []))
+    const idList = `${objects.map(formatObjectId).join('\n')}\n\n`
+    if (objectId === undefined) return { text: idList, stderrLines, shouldKeepSecrets: true }
+    const requestedObject = objects.find((object) => formatObjectId(object) === objectId)
+    if (!requestedObject)
+      return { text: `There is no ${objectId}. The objects are:\n${idList}`, stderrLines, isError: true }
+    return { text: `${JSON.stringify(requestedObject, null, 2)}\n\n`, stderrLines, shouldKeepSecrets: true }
   })
 
-function formatObjectId(object: object): string {
-  const { kind, metadata } = object as { kind?: string; metadata?: { name?: string } }
-  return `${kind ?? ''}/${metadata?.name ?? ''}`
-}
-
-export const planTool = ({ from, to, ...options }: Texts<'from' | 'to'>) =>
+export const planTool = ({ from, to, ...options }: PlanRequest) =>
   runTool(async (secrets) => {
     const sides = { from: [createTextInput('from', from)], to: [createTextInput('to', to)] }
     const input = { ...checkOptions(planOptions, options), ...sides }
     rejectChartPath(input.chart)
     const result = await planChange(input, { secrets })
-    return { text: result.ok ? formatPlan(result) : '', notes: result.notes }
+    return { text: result.ok ? formatPlan(result) : '', stderrLines: result.notes }
   })
 
-export const whatifTool = ({ values, ...options }: Texts<'values'>) =>
+export const whatifTool = ({ values, ...options }: ValuesRequest) =>
   runTool(async (secrets) => {
-    const input = { ...checkOptions(whatifOptions, options), file: toValuesInput(values) }
+    const input = { ...checkOptions(whatifOptions, options), file: toValuesFiles(values) }
     const result = await simulateFailure(input, { secrets })
-    return { text: result.ok ? formatWhatif(result) : '', notes: result.notes }
+    return { text: result.ok ? formatWhatif(result) : '', stderrLines: result.notes }
   })
 
-export const diagnoseTool = ({ text, values }: Texts<'text', 'values'>) =>
+export const diagnoseTool = ({ text, values }: DiagnoseRequest) =>
   runTool(async (secrets) => {
-    const file = values === undefined ? undefined : toValuesInput(values)
-    const result = await runDiagnosis({ text: createTextInput('text', text), file }, { secrets })
-    return { text: formatDiagnosis(result), notes: result.notes }
+    const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
+    const result = await runDiagnosis({ text: createTextInput('text', text), file: valuesFiles }, { secrets })
+    return { text: formatDiagnosis(result), stderrLines: result.notes }
   })
 
-export const explainTool = ({ rule, query, chart }: Texts<never, 'rule' | 'query' | 'chart'>) =>
+export const explainTool = ({ rule, query, chart }: ExplainRequest) =>
   runTool(async () => {
     const words = [rule, query].filter((text) => text !== undefined)
-    return { text: await explainTopic(words, chart === '' ? undefined : chart), notes: [] }
+    return { text: await explainTopic(words, chart === '' ? undefined : chart), stderrLines: [] }
   })
+
+/**
+ * Runs a tool, and returns its answer or its error. The tool collects the secrets of its inputs, which are
+ * then hidden.
+ */
+async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Promise<CallToolResult> {
+  const secrets = new KnownSecrets()
+  try {
+    const answer = await tool(secrets)
+    const mainText = answer.shouldKeepSecrets ? answer.text : secrets.hide(answer.text)
+    const stderrText = secrets.hide(answer.stderrLines.join(''))
+    const text = (mainText + stderrText).trim()
+    return { content: [{ type: 'text', text }], isError: answer.isError ?? false }
+  } catch (error) {
+    const text = secrets.hide(getErrorMessage(error))
+    return { content: [{ type: 'text', text }], isError: true }
+  }
+}
+
+function toValuesFiles(text: string) {
+  return [createTextInput('values', text)]
+}
+
+function formatObjectId(kubernetesObject: object): string {
+  const { kind, metadata } = kubernetesObject as { kind?: string; metadata?: { name?: string } }
+  return `${kind ?? ''}/${metadata?.name ?? ''}`
+}

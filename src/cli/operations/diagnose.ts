@@ -5,8 +5,10 @@ import {
   type Finding,
   isPathPrefix,
   type JsonObject,
+  type LoadedChart,
   deriveTopology,
 } from '../../core/index.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   type DiagnosisInput,
   diagnoseInput,
@@ -57,91 +59,144 @@ export const diagnoseOptions = {
   },
 } as const satisfies OptionTable
 
+type DiagnosisInstaller = Required<DiagnosisInput>['installer']
+
 interface DiagnoseRequest extends OptionsWithInlineFiles<
   OptionValues<typeof diagnoseOptions>,
   'file' | 'cluster'
 > {
-  /** Pods, events, log lines or the output of a tool. */
+  /**
+   * Where to read the pasted pods, events, log lines or output of a tool: a path, `-`, or a file in memory.
+   */
   readonly text: PathOrText
 }
 
-/** Finds the cause of an error in a text. @throws UsageError */
-export const runDiagnosis = (
+/**
+ * Finds the cause of an error in a text.
+ * @throws UsageError
+ */
+export function runDiagnosis(
   request: DiagnoseRequest,
   io: OperationIo = {},
-): Promise<DiagnosisReport & WithNotes> => collectNotes(io, (operationIo) => findCause(operationIo, request))
+): Promise<DiagnosisReport & WithNotes> {
+  return collectNotes(io, (collectingIo) => findCause(request, collectingIo))
+}
 
-async function findCause(io: ReadingIo, request: DiagnoseRequest): Promise<DiagnosisReport> {
-  const { file, cluster } = request
-  const team = await loadTeamFile(io, request, file?.[0])
-  if (request.text === '-' && file?.includes('-'))
+async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
+  const teamFile = await loadTeamFile(io, request, request.file?.[0])
+  const loadedRelease = await loadOptionalRelease(request, io)
+  const pastedFile = await readPathOrText(io, request.text)
+  if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
+
+  const input = buildDiagnosisInput(io, pastedFile.text, request, loadedRelease)
+  const diagnosis = await diagnoseWithHostFacts(input, request, io)
+  return {
+    diagnosis,
+    input,
+    name: pastedFile.name,
+    describeSetting: createSettingLookup(loadedRelease, teamFile),
+  }
+}
+
+/** Returns null if the user gave no values file. */
+async function loadOptionalRelease(request: DiagnoseRequest, io: ReadingIo): Promise<LoadedRelease | null> {
+  const valuesFiles = request.file
+  if (!valuesFiles) return null
+  if (request.text === '-' && valuesFiles.includes('-')) {
     throw new UsageError('standard input can be the text or the values file, not both')
+  }
   // The version in a header comment is ignored: if outdated, it would rule out true causes, and end up in
   // commands. The release gets no default name or namespace, because the text may supply them.
   const noDefaultNames = { name: '', namespace: '' }
-  const loaded = file ? await loadRelease(io, { ...request, ignoresHeader: true }, noDefaultNames) : null
-  const { name, text, encoding } = await readPathOrText(io, request.text)
-  if (encoding === null) throw new UsageError(`${name} is not a text file`)
-  const input = buildDiagnosisInput(io, text, request, loaded)
-  const facts = await openHostFacts(io, cluster, [request.text, ...(file ?? [])])
-  const result = diagnoseInput(input, await loadDiagnosisReferenceData())
-  if (result.kind === 'too-long') throw new UsageError(result.message)
-  const podProblems = facts ? describeUnreadyPods(facts, text, input.release) : []
-  // The text may be newer than the host facts, so a healthy answer stays, and unready pods only become notes.
-  if (result.kind === 'healthy')
-    for (const podProblem of podProblems) io.err(`${cluster?.map(getInputName).join(', ')}: ${podProblem}\n`)
-  const diagnosis =
-    result.kind === 'healthy' ? result : { ...result, state: [...result.state, ...podProblems] }
-  return { diagnosis, input, name, describeSetting: createSettingDescriber(loaded, team) }
+  return loadRelease(io, { ...request, ignoresHeader: true }, noDefaultNames)
 }
 
-/** Combines the pasted text with what the values file reveals. `loaded` is null without a values file. */
+/** Diagnoses the text, and adds the pods that are not ready according to the files of `--cluster`. */
+async function diagnoseWithHostFacts(
+  input: DiagnosisInput,
+  request: DiagnoseRequest,
+  io: ReadingIo,
+): Promise<DiagnosisReport['diagnosis']> {
+  const hostFactFiles = request.cluster
+  const otherInputs = [request.text, ...(request.file ?? [])]
+  const hostFacts = await openHostFacts(io, hostFactFiles, otherInputs)
+  const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
+  if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
+
+  const podSentences = hostFacts ? describeUnreadyPods(hostFacts, input.text, input.release) : []
+  if (diagnosis.kind !== 'healthy') return { ...diagnosis, state: [...diagnosis.state, ...podSentences] }
+  // The text may be newer than the host facts, so a healthy answer stays, and the pods are only mentioned on
+  // standard error.
+  for (const sentence of podSentences) {
+    io.err(`${hostFactFiles?.map(getInputName).join(', ')}: ${sentence}\n`)
+  }
+  return diagnosis
+}
+
+/**
+ * Combines the pasted text with what the values file reveals, if there is one.
+ * @throws UsageError
+ */
 function buildDiagnosisInput(
   io: ReadingIo,
   text: string,
   request: DiagnoseRequest,
-  loaded: LoadedRelease | null,
+  loadedRelease: LoadedRelease | null,
 ): DiagnosisInput {
-  const imported = loaded && reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)
-  const { name, namespace } = loaded ? getExplicitReleaseNames(loaded) : request
-  const statedInstaller = chooseInstaller(request.installer, imported?.installer ?? null)
-  const installer = imported?.hasUnknownInputs
-    ? ({ tool: 'helm', ...statedInstaller, areInputsKnown: false } as const)
-    : statedInstaller
-  return {
+  const importedRelease =
+    loadedRelease && reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
+  const { name, namespace } = loadedRelease ? getExplicitReleaseNames(loadedRelease) : request
+  const chartVersion = importedRelease?.exactChartVersion
+  const input: DiagnosisInput = {
     text,
-    values: imported?.values ?? null,
-    files: loaded?.inputFiles.map((source) => source.name) ?? [],
+    values: importedRelease?.values ?? null,
+    files: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
     release: { ...(name && { name }), ...(namespace && { namespace }) },
-    ...(imported?.exactChartVersion && { chartVersion: imported.exactChartVersion }),
-    // `wrapper` is the key under which a wrapper chart has the values of vCluster.
-    installer:
-      imported?.wrapperKey === undefined
-        ? installer
-        : { tool: 'helm', ...installer, wrapper: imported.wrapperKey },
-    ...(loaded &&
-      imported && {
-        derived: deriveView(loaded, imported.values),
-        runbookFor: createRunbookBuilder(loaded, imported.values),
-      }),
+    ...(chartVersion && { chartVersion }),
+    installer: resolveInstallerDetails(request, importedRelease),
+  }
+  if (!loadedRelease || !importedRelease) return input
+  return {
+    ...input,
+    derived: renderAsNewInstallation(loadedRelease.chart, importedRelease.values),
+    runbookFor: createRunbookBuilder(loadedRelease.chart, importedRelease.values),
   }
 }
 
-/** Renders the values file as a new installation. The release names do not matter for this. */
-const deriveView = (
-  { chart }: LoadedRelease,
+/**
+ * Takes the installer from the option or the file. Helm is assumed if there are details to add to an unknown
+ * one.
+ */
+function resolveInstallerDetails(
+  request: DiagnoseRequest,
+  importedRelease: ImportedRelease | null,
+): DiagnosisInstaller {
+  let installer: DiagnosisInstaller = chooseInstaller(request.installer, importedRelease?.installer ?? null)
+  if (importedRelease?.hasUnknownInputs) installer = { tool: 'helm', ...installer, areInputsKnown: false }
+  // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
+  const wrapperKey = importedRelease?.wrapperKey
+  if (wrapperKey !== undefined) installer = { tool: 'helm', ...installer, wrapper: wrapperKey }
+  return installer
+}
+
+/** Renders the values and runs the rules. The release names do not matter for this. */
+function renderAsNewInstallation(
+  chart: LoadedChart,
   overrides: JsonObject,
-): NonNullable<DiagnosisInput['derived']> =>
-  derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliEnvironment())
+): NonNullable<DiagnosisInput['derived']> {
+  return derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliEnvironment())
+}
 
 /**
  * Returns a function that builds the runbook of the values file, once the diagnosis knows which release the
  * text is about.
  */
-const createRunbookBuilder =
-  ({ chart }: LoadedRelease, values: JsonObject): NonNullable<DiagnosisInput['runbookFor']> =>
-  (release, installer, context) => {
-    const { catalog } = chart
+function createRunbookBuilder(
+  chart: LoadedChart,
+  values: JsonObject,
+): NonNullable<DiagnosisInput['runbookFor']> {
+  const { catalog } = chart
+  return (release, installer, context) => {
     const config = {
       ...defaultConfig,
       chart: catalog.minor,
@@ -150,47 +205,43 @@ const createRunbookBuilder =
       overrides: values,
     }
     const view = derive(config, chart, createCliEnvironment())
-    return buildRunbook({
-      config,
-      view,
-      catalog,
-      context,
-      topology: deriveTopology(view.effective, catalog.minor),
-    })
+    const topology = deriveTopology(view.effective, catalog.minor)
+    return buildRunbook({ config, view, catalog, context, topology })
   }
+}
 
 /**
  * Returns a function that looks up a setting in the values file, with what `lint` finds about it. `lint` runs
  * on first use.
  */
-function createSettingDescriber(
-  loaded: LoadedRelease | null,
-  team: TeamFile | null,
+function createSettingLookup(
+  loadedRelease: LoadedRelease | null,
+  teamFile: TeamFile | null,
 ): DiagnosisReport['describeSetting'] {
-  if (!loaded?.importResult.ok) return () => ({ place: null, findings: [], fix: null })
-  const { importResult, inputFiles, chart } = loaded
-  let findings: readonly Finding[] | null = null
-  const lint = (): readonly Finding[] =>
-    checkValues(
-      importResult,
-      readReleaseContext(addTeamDefaults({ upgrade: true }, 'diagnose', team), loaded),
-      chart,
-      {
-        files: inputFiles,
-        team: team?.team ?? null,
-      },
-    ).findings
-  return ({ path }: SettingAtFault, rule: string | null): SettingFacts => {
+  if (!loadedRelease?.importResult.ok) return (): SettingFacts => ({ place: null, findings: [], fix: null })
+  const { importResult, inputFiles } = loadedRelease
+  let allFindings: readonly Finding[] | null = null
+  return ({ path }: SettingAtFault, ruleId: string | null): SettingFacts => {
     const location = importResult.locateValue(path)
-    // `find` falls back to the nearest parent of a setting, which has a smaller `depth`.
+    // The locator falls back to the nearest parent of a setting, which has a smaller `depth`.
     const isSetInFile = location?.depth === path.length
-    findings ??= lint()
+    allFindings ??= lintAsUpgrade(loadedRelease, teamFile)
+    const settingFindings = allFindings.filter(({ paths }) =>
+      paths.some((findingPath) => isPathPrefix(path, findingPath)),
+    )
     return {
       place: isSetInFile ? `${location.file ?? inputFiles[0]?.name}:${location.startLine}` : null,
-      fix: findings.find((finding) => finding.rule === rule)?.fix?.title ?? null,
-      findings: findings
-        .filter((finding) => finding.paths.some((other) => isPathPrefix(path, other)))
-        .map(({ title }) => title),
+      fix: allFindings.find((finding) => finding.rule === ruleId)?.fix?.title ?? null,
+      findings: settingFindings.map(({ title }) => title),
     }
   }
+}
+
+/** Finds what `lint --upgrade` would, that is, for a release that exists already. */
+function lintAsUpgrade(loadedRelease: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
+  const { importResult, inputFiles, chart } = loadedRelease
+  const options = addTeamDefaults({ upgrade: true }, 'diagnose', teamFile)
+  const configWithoutValues = readReleaseContext(options, loadedRelease)
+  const team = teamFile?.team ?? null
+  return checkValues(importResult, configWithoutValues, chart, { files: inputFiles, team }).findings
 }

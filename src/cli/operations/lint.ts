@@ -13,11 +13,10 @@ import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
-import { getInputName } from '../read-input.ts'
+import { getInputName, type PathOrText } from '../read-input.ts'
 
-// The work behind `lint`, shared by the command, the library, the language server and the MCP server. A
-// "target" is one configuration to check. A "gap" is a part of a folder that could not be checked, such as a
-// broken file.
+// The work behind `lint`, shared by the command, the library, the language server and the MCP server. It
+// finds the releases in the given files and folders, and checks the values of each.
 
 export interface LintResult {
   readonly configurations: readonly CheckedFile[]
@@ -30,91 +29,107 @@ export interface LintResult {
 }
 
 /**
- * Finds the problems of configurations. Without `io`, only texts are read. Its `err` receives each note as it
- * arises.
+ * Checks all releases in the input. A caller that passes no `io` can only lint files in memory.
  * @throws UsageError
  */
-export const runLint = (input: LintInput, io: OperationIo = {}): Promise<LintResult & WithNotes> =>
-  collectNotes(io, (operationIo) => findProblems(input, operationIo))
+export function runLint(input: LintInput, io: OperationIo = {}): Promise<LintResult & WithNotes> {
+  return collectNotes(io, (collectingIo) => lintReleases(input, collectingIo))
+}
 
-async function findProblems(input: LintInput, io: ReadingIo): Promise<LintResult> {
-  const { secrets = new KnownSecrets() } = io
-  const ioWithSecrets = { ...io, secrets }
-  const request = await prepareLint(input, ioWithSecrets)
-  const lintTargets = await findLintTargets(input, ioWithSecrets)
-  const configurations = lintTargets
-    ? await checkAll(lintTargets, request, ioWithSecrets)
-    : [await checkConfiguration(request, ioWithSecrets)]
-  const coverage = lintTargets?.coverage
-    ? await addGapTeams(lintTargets.coverage, input, ioWithSecrets)
-    : null
+async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<LintResult> {
+  const { secrets = new KnownSecrets() } = callerIo
+  const io = { ...callerIo, secrets }
+  const request = await prepareLint(input, io)
+  const lintTargets = await findLintTargets(input, io)
+  // Without positional arguments, the files of `-f` are merged into a single release.
+  const releases = lintTargets
+    ? await checkAllTargets(lintTargets, request, io)
+    : [await checkConfiguration(request, io)]
+  const coverage = lintTargets?.coverage ? await attachTeamRulesToGaps(lintTargets.coverage, input, io) : null
+
   const gapFindings = reportGaps(coverage).map(({ finding }) => finding)
-  const fails =
-    getLintExitCode(gapFindings, input.failOn) === 1 ||
-    configurations.some(({ verdict, failOn }) => getLintExitCode(verdict.findings, failOn) === 1)
-  return { configurations, coverage, exitCode: fails ? 1 : 0, secrets }
+  const exitCodes = [
+    getLintExitCode(gapFindings, input.failOn),
+    ...releases.map(({ verdict, failOn }) => getLintExitCode(verdict.findings, failOn)),
+  ]
+  return { configurations: releases, coverage, exitCode: exitCodes.includes(1) ? 1 : 0, secrets }
 }
 
 /**
- * Reads the facts about the host cluster now, so that their faults are reported first. The request gets the
- * same loader (`openFacts`) for later use. @throws UsageError
+ * Reads the host facts of `--cluster` in advance, so that errors in those files are reported first. The
+ * returned request has the same loader, which reads them only once.
+ * @throws UsageError
  */
 export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {
-  const { openFacts = createHostFactsLoader(io) } = input
-  await openFacts(input.cluster, input.file ?? input.paths)
-  return { ...input, openFacts }
+  const loadHostFacts = input.openFacts ?? createHostFactsLoader(io)
+  const valuesInputs = input.file ?? input.paths
+  await loadHostFacts(input.cluster, valuesInputs)
+  return { ...input, openFacts: loadHostFacts }
 }
 
 /**
- * Finds the virtual clusters in `paths`. Returns null if there are no paths. @throws UsageError if they
- * contain none
+ * Finds the releases in the files and folders that are given as positional arguments (`paths`), and validates
+ * any team file among them. Returns null if there are no such arguments.
+ * @throws UsageError if they contain no release
  */
-export async function findLintTargets(
-  { paths = [], file, skipOtherFiles = false }: LintInput,
-  io: ReadingIo,
-): Promise<LintTargets | null> {
+export async function findLintTargets(input: LintInput, io: ReadingIo): Promise<LintTargets | null> {
+  const { paths = [], file: filesToMerge, skipOtherFiles = false } = input
   if (paths.length === 0) return null
-  if (file)
+  if (filesToMerge)
     throw new UsageError('-f merges files, and other files are checked one by one: use only one of both')
-  // A Git hook passes all changed files, which may include the team's own file. That one is only validated.
+
+  // A Git hook passes all changed files, which may include the file with the team's rules.
   const teamFiles = paths.filter((path) => isTeamFile(getInputName(path)))
-  for (const config of teamFiles) await loadTeamFile(io, { config }, undefined)
-  const configurationPaths = paths.filter((path) => !isTeamFile(getInputName(path)))
-  const lintTargets = await findTargets(io, configurationPaths, skipOtherFiles)
-  const isEmpty =
-    lintTargets.targets.length === 0 && !lintTargets.coverage?.gaps.length && teamFiles.length === 0
-  if (isEmpty && !skipOtherFiles)
+  for (const teamFile of teamFiles) await validateTeamFile(teamFile, io)
+
+  const releasePaths = paths.filter((path) => !isTeamFile(getInputName(path)))
+  const lintTargets = await findTargets(io, releasePaths, skipOtherFiles)
+  const hasGaps = Boolean(lintTargets.coverage?.gaps.length)
+  const hasNothingToCheck = lintTargets.targets.length === 0 && !hasGaps && teamFiles.length === 0
+  if (hasNothingToCheck && !skipOtherFiles) {
     throw new UsageError(`no vCluster configuration in ${paths.map(getInputName).join(', ')}`)
+  }
   return lintTargets
 }
 
 /**
- * Adds the team's rules to each part that could not be checked, because a team can change the severity of
- * that finding.
+ * Loads the file as if it were given with `--config`.
+ * @throws UsageError if it has mistakes
  */
-async function addGapTeams(coverage: Coverage, input: LintInput, io: ReadingIo): Promise<Coverage> {
-  const teams = new Map<string, TeamFile | null>()
+async function validateTeamFile(teamFile: PathOrText, io: ReadingIo): Promise<void> {
+  await loadTeamFile(io, { config: teamFile }, undefined)
+}
+
+/**
+ * A gap is a part of a folder that could not be checked, such as a broken file. It needs the rules of its
+ * team, because they can change the severity of that finding.
+ */
+async function attachTeamRulesToGaps(coverage: Coverage, input: LintInput, io: ReadingIo): Promise<Coverage> {
+  const teamFilesByFilePath = new Map<string, TeamFile | null>()
   const gaps: Coverage['gaps'][number][] = []
   for (const gap of coverage.gaps) {
-    const { name } = gap.file
-    if (!teams.has(name)) teams.set(name, await loadTeamFile(io, input, name))
-    gaps.push({ ...gap, team: teams.get(name)?.team ?? null })
+    const filePath = gap.file.name
+    if (!teamFilesByFilePath.has(filePath))
+      teamFilesByFilePath.set(filePath, await loadTeamFile(io, input, filePath))
+    gaps.push({ ...gap, team: teamFilesByFilePath.get(filePath)?.team ?? null })
   }
   return { ...coverage, gaps }
 }
 
-async function checkAll(
-  { targets, holders }: LintTargets,
+/** Checks each release by itself, and then for conflicts with the others on its host cluster. */
+async function checkAllTargets(
+  lintTargets: LintTargets,
   request: LintRequest,
   io: ReadingIo,
 ): Promise<readonly CheckedFile[]> {
-  const configurations: CheckedFile[] = []
+  const { targets } = lintTargets
+  const releases: CheckedFile[] = []
   for (const [index, target] of targets.entries()) {
     io.progress?.(`${index + 1} of ${targets.length} configurations checked`)
-    configurations.push(await checkTarget(target, { ...request, valuesSources: holders }, io))
+    releases.push(await checkTarget(target, { ...request, valuesSources: lintTargets.holders }, io))
   }
   io.progress?.('') // Clears the progress line.
-  return addSharedHostFindings(targets, configurations)
+  return addSharedHostFindings(targets, releases)
 }
 
 /** Formats the report for people, without secrets. */
@@ -126,6 +141,6 @@ export const formatLintText = (
 /** Lists all findings as the library returns them, without secrets. */
 export function formatLintJson({ configurations, coverage, secrets }: LintResult): readonly Api.Finding[] {
   const findings = buildJsonReport(configurations, secrets, coverage)
-  // Hiding changes strings, not the shape.
+  // The casts are safe, because hiding secrets changes only strings, not the shape of the findings.
   return secrets.hideInJson(findings as unknown as Json) as unknown as typeof findings
 }

@@ -1,34 +1,36 @@
 import type { ReadingIo } from '../command.ts'
 
-// An operation is the work behind a command, without its printing. It returns data, and collects its notes
-// for whoever called it: the terminal, the library or the MCP server.
+// An operation is the work behind a command, without its printing. It returns data, together with the lines
+// that the command would print on standard error, so that the library and the MCP server can show them too.
 
 /**
- * File access for an operation. Without it, inputs must be texts, not paths. `err` receives each note as soon
- * as it is known.
+ * What the caller of an operation may provide; all of it is optional. If it gives no way to read files, the
+ * inputs must be files in memory. If it gives `err`, that function receives each line as soon as it is
+ * written.
  */
 export type OperationIo = Partial<ReadingIo>
 
 export interface WithNotes {
-  /**
-   * What the terminal prints on standard error, including the reasons why values are rejected. Each ends with
-   * a newline.
-   */
+  /** Remarks about the inputs, and the reasons why values are rejected. Each ends with a newline. */
   readonly notes: readonly string[]
 }
 
 /**
- * Runs an operation, and adds the notes about its inputs to the result. Both may quote secrets, which
- * `io.secrets` then knows.
+ * Runs an operation, and adds the lines that it writes to `err` to its result. Neither the result nor the
+ * lines are redacted. A caller that shows them passes `io.secrets`, which collects the secrets to hide.
  */
 export async function collectNotes<Result extends object>(
   io: OperationIo,
   operation: (io: ReadingIo) => Promise<Result>,
 ): Promise<Result & WithNotes> {
-  const notes: string[] = []
-  const err = (text: string): void => {
-    notes.push(text)
-    io.err?.(text)
+  const lines: string[] = []
+  const collectingIo: ReadingIo = {
+    ...io,
+    err(line) {
+      lines.push(line)
+      io.err?.(line)
+    },
   }
-  return { ...(await operation({ ...io, err })), notes }
+  const result = await operation(collectingIo)
+  return { ...result, notes: lines }
 }

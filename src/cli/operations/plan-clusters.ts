@@ -4,9 +4,9 @@ import {
   type NamedFile,
   assessClusters,
   type AssessedCluster,
+  type ClustersAssessment,
 } from '../../repositories/index.ts'
 import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
-import type { ComparedFleet } from '../plan/clusters-report.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { PathOrText } from '../read-input.ts'
@@ -18,30 +18,48 @@ import { getInputName } from '../read-input.ts'
 interface ClustersInput {
   /** Files, folders, zip files or texts. */
   readonly inputs: readonly PathOrText[]
-  /** The running version of clusters whose files have none. */
-  readonly chart: string | undefined
-  /** About the host cluster, from `--cluster`. */
-  readonly facts: HostFacts | null
+  /** The running version of virtual clusters whose files have none. */
+  readonly fallbackChartVersion: string | undefined
+  readonly hostFacts: HostFacts | null
 }
 
 interface ClustersPlan {
-  /** For `formatClustersReport`. Blocked clusters come first. */
-  readonly fleet: ComparedFleet
-  /** False if an upgrade is blocked, or something that is installed cannot be evaluated. */
-  readonly isPossible: boolean
+  /** All virtual clusters with their next upgrades. Blocked ones come first. */
+  readonly assessment: ClustersAssessment
+  /** An upgrade is blocked, or a file that may install a virtual cluster cannot be evaluated. */
+  readonly hasBlockersOrGaps: boolean
 }
 
-/** Finds the virtual clusters in the inputs, and the next safe upgrade of each. @throws UsageError */
-export async function planClusters(
-  { inputs, chart, facts }: ClustersInput,
+/**
+ * Finds the virtual clusters in the inputs and in the host facts, and the next safe upgrade of each.
+ * @throws UsageError
+ */
+export async function planClusters(input: ClustersInput, io: ReadingIo): Promise<ClustersPlan> {
+  const assessment = await assessInputs(input, io)
+  const { clusters, importProblems } = assessment
+  if (clusters.length === 0 && importProblems.length === 0)
+    throw new UsageError(describeEmptyInputs(input.inputs))
+
+  // The secrets in these values must be hidden in everything that is printed later.
+  for (const { importedRelease } of clusters) io.secrets?.add(importedRelease.values)
+
+  // Any unreadable file may install a virtual cluster, unless it is a template or a copy of the chart.
+  const isListComplete = importProblems.every(({ hidesNoCluster }) => hidesNoCluster)
+  return { assessment, hasBlockersOrGaps: !isListComplete || clusters.some(isBlockedAndMaybeInstalled) }
+}
+
+async function assessInputs(
+  { inputs, fallbackChartVersion, hostFacts }: ClustersInput,
   io: ReadingIo,
-): Promise<ClustersPlan> {
+): Promise<ClustersAssessment> {
   const files: NamedFile[] = []
-  for (const input of inputs) for (const file of await readNamedFiles(io, input)) files.push(file)
+  for (const input of inputs) {
+    for (const file of await readNamedFiles(io, input)) files.push(file)
+  }
   const { today = '' } = createCliEnvironment()
-  const running = facts?.virtualClusters ?? []
-  const options = { today, fallbackChartVersion: chart, runningClusters: running, codec: nodeJsEncodings }
-  const assessment = await assessClusters(files, {
+  const runningClusters = hostFacts?.virtualClusters ?? []
+  const options = { today, fallbackChartVersion, runningClusters, codec: nodeJsEncodings }
+  const filesAssessment = await assessClusters(files, {
     ...options,
     onProgress: (_, readCount) => {
       io.progress?.(`${readCount} of ${files.length} files read`)
@@ -49,24 +67,26 @@ export async function planClusters(
     },
   })
   io.progress?.('') // Clears the progress line.
-  const clustersInFiles = inputs.length > 0 ? assessment.clusters : null
-  const clusters = await compareWithRunningClusters(clustersInFiles, facts, options)
-  const fleet = { ...assessment, clusters: clusters.toSorted(compareBlockedFirst) }
-  if (fleet.clusters.length + fleet.importProblems.length === 0)
-    throw new UsageError(
-      inputs.length === 0
-        ? 'no running virtual cluster in the facts'
-        : `no vCluster configuration in ${inputs.map(getInputName).join(', ')}`,
-    )
-  for (const { importedRelease } of fleet.clusters) io.secrets?.add(importedRelease.values)
-  // A "fault" is a file that cannot be read or evaluated. Most faults may hide a virtual cluster.
-  const mayMissClusters = fleet.importProblems.some(({ hidesNoCluster }) => !hidesNoCluster)
-  return { fleet, isPossible: !mayMissClusters && !fleet.clusters.some(isBlockedAndInUse) }
+
+  const clustersInFiles = inputs.length > 0 ? filesAssessment.clusters : null
+  const clusters = await compareWithRunningClusters(clustersInFiles, hostFacts, options)
+  return { ...filesAssessment, clusters: clusters.toSorted(compareBlockedFirst) }
 }
 
-/** A cluster that may only be a leftover is listed with its blockers, but does not fail the command. */
-const isBlockedAndInUse = ({ upgradeState, isInstallerFound }: AssessedCluster): boolean =>
-  upgradeState === 'blocked' && isInstallerFound !== false
+function describeEmptyInputs(inputs: readonly PathOrText[]): string {
+  if (inputs.length === 0) return 'no running virtual cluster in the facts'
+  return `no vCluster configuration in ${inputs.map(getInputName).join(', ')}`
+}
 
-const compareBlockedFirst = (a: AssessedCluster, b: AssessedCluster): number =>
-  Number(isBlockedAndInUse(b)) - Number(isBlockedAndInUse(a))
+/**
+ * If we searched for what installs a virtual cluster and found nothing, it is still listed with its blockers,
+ * but does not fail the command.
+ */
+function isBlockedAndMaybeInstalled({ upgradeState, isInstallerFound }: AssessedCluster): boolean {
+  const isInstallerMissing = isInstallerFound === false
+  return upgradeState === 'blocked' && !isInstallerMissing
+}
+
+function compareBlockedFirst(a: AssessedCluster, b: AssessedCluster): number {
+  return Number(isBlockedAndMaybeInstalled(b)) - Number(isBlockedAndMaybeInstalled(a))
+}

@@ -41,9 +41,9 @@ test('the clusters in texts are data, with the blocked ones first', async () => 
   const fine = { name: 'a/vcluster.yaml', text: 'controlPlane: {service: {enabled: true}}' }
   const wrong = { name: 'b/vcluster.yaml', text: 'controlPlane: {servise: {enabled: true}}' }
   const plan = (...inputs: (typeof fine)[]) =>
-    planClusters({ inputs, chart: '0.35', facts: null }, { err: () => {} })
-  expect((await plan(fine)).isPossible).toBe(true)
-  const { fleet, isPossible } = await plan(fine, wrong)
-  expect(fleet.clusters.map(({ file }) => file.name)).toEqual([wrong.name, fine.name])
-  expect(isPossible).toBe(false)
+    planClusters({ inputs, fallbackChartVersion: '0.35', hostFacts: null }, { err: () => {} })
+  expect((await plan(fine)).hasBlockersOrGaps).toBe(false)
+  const { assessment, hasBlockersOrGaps } = await plan(fine, wrong)
+  expect(assessment.clusters.map(({ file }) => file.name)).toEqual([wrong.name, fine.name])
+  expect(hasBlockersOrGaps).toBe(true)
 })

@@ -1,8 +1,10 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
+import type { Catalog, JsonObject } from '../../core/index.ts'
+import type { ReadingIo } from '../command.ts'
 import { exposesSecret, createStepFile } from '../../repositories/index.ts'
 import { type ChangeDetails, evaluateChange, planUpgrade } from '../plan/change.ts'
 import { toPlanJson, type PlanJson } from '../plan/json.ts'
-import { loadChange } from '../plan/load-change.ts'
+import { type LoadedChange, loadChange } from '../plan/load-change.ts'
 import type { ChangeInput } from '../plan/options.ts'
 import { type ReleaseReplacement, toReplacementJson, findReplacement } from '../plan/replacement.ts'
 import { describeHeaderVersions } from '../plan/sides.ts'
@@ -16,87 +18,143 @@ export interface PlanOutcome {
   readonly ok: true
   /** What `plan --output json` prints, and the library returns. */
   readonly report: PlanJson
-  /** False if the change causes damage or is rejected, if values are missing, or if its effect is unknown. */
+  /**
+   * False if the change replaces the release, is harmful or rejected, lacks values, or has an unknown effect.
+   */
   readonly isPossible: boolean
-  /** For `formatPlan`. */
+  /** The data for the text and Markdown formats. */
   readonly details: ChangeDetails | ReleaseReplacement
 }
 
-/** `ok` is false if a file cannot be read, or if the running chart rejects its values. The notes say why. */
+/**
+ * `ok` is false if a file cannot be read, or if the running chart rejects its values. `stderrLines` says why.
+ */
 export type PlanResult = (PlanOutcome | { readonly ok: false }) & WithNotes
 
+type FileResult = { readonly ok: true; readonly text: string } | { readonly ok: false }
+
+interface FileRequest {
+  /** The chart version of the step, such as `0.36` or `0.36.1`. */
+  readonly version: string
+  /** Return a plain values file, even if the user's file is a HelmRelease or the like. */
+  readonly isOnlyValues: boolean
+}
+
+/** An upgrade may go through several chart versions. This is one of them, with the values that it needs. */
+interface ChartWithValues {
+  readonly catalog: Catalog
+  readonly values: JsonObject
+}
+
+/** Matches a version with a patch number, such as `0.36.1`. */
+const patchVersionPattern = /^(?<minor>\d+\.\d+)\..*$/
+
 /**
- * Finds out what a change does to one running virtual cluster, and the steps to apply it. @throws UsageError
+ * Finds out what a change does to one running virtual cluster, and the steps to apply it.
+ * @throws UsageError
  */
-export const planChange = (input: ChangeInput, operationIo: OperationIo = {}): Promise<PlanResult> =>
-  collectNotes(operationIo, async (io): Promise<PlanOutcome | { readonly ok: false }> => {
+export function planChange(input: ChangeInput, callerIo: OperationIo = {}): Promise<PlanResult> {
+  return collectNotes(callerIo, async (io): Promise<PlanOutcome | { readonly ok: false }> => {
     const change = await loadChange(io, input)
-    if (!change) return { ok: false }
-    const replacement = findReplacement(change)
-    if (replacement)
-      return { ok: true, report: toReplacementJson(replacement), isPossible: false, details: replacement }
-    const details = await evaluateChange(change)
-    const report = toPlanJson(details)
-    const isPossible = details.missing.length === 0 && !details.isRejected && !report.isUnknown
-    return { ok: true, report, isPossible, details }
+    return change ? planLoadedChange(change) : { ok: false }
   })
+}
 
-type PlannedFile = { readonly ok: true; readonly text: string } | { readonly ok: false }
+async function planLoadedChange(change: LoadedChange): Promise<PlanOutcome> {
+  // With another name or namespace, the installer removes the release and creates a new one.
+  const replacement = findReplacement(change)
+  if (replacement)
+    return { ok: true, report: toReplacementJson(replacement), isPossible: false, details: replacement }
+
+  const details = await evaluateChange(change)
+  const report = toPlanJson(details)
+  const hasAllValues = details.missing.length === 0
+  return { ok: true, report, isPossible: hasAllValues && !details.isRejected && !report.isUnknown, details }
+}
 
 /**
- * Implements `plan --values VERSION`: returns the file to deploy for one version of an upgrade, with its
+ * Implements `plan --values VERSION`: returns the text to deploy for one version of an upgrade, with its
  * secrets. That is the user's running file with new values and a new version, so the release keeps its
- * identity. If that file cannot be edited, only the values are returned. @throws UsageError
+ * identity. If that file cannot be edited, only the values are returned.
+ * @throws UsageError
  */
-export const writeUpgradeFile = (
+export function writeUpgradeFile(
   input: ChangeInput,
-  { version, isOnlyValues }: { readonly version: string; readonly isOnlyValues: boolean },
-  operationIo: OperationIo = {},
-): Promise<PlannedFile & WithNotes> =>
-  collectNotes(operationIo, async (io): Promise<PlannedFile> => {
+  { version, isOnlyValues }: FileRequest,
+  callerIo: OperationIo = {},
+): Promise<FileResult & WithNotes> {
+  return collectNotes(callerIo, async (io): Promise<FileResult> => {
     const change = await loadChange(io, input)
     if (!change) return { ok: false }
-    for (const note of describeHeaderVersions(change.versionsFromComments)) io.err(`${note}\n`)
-    const { plan } = await planUpgrade(change)
-    const states = [...plan.intermediateUpgrades.map(({ to }) => to), plan.to].map(
-      ({ catalog, overrides }) => ({
-        catalog,
-        values: overrides,
-      }),
-    )
-    // `0.36.1` becomes `0.36`.
-    const minor = stripVersionPrefix(version).replace(/^(\d+\.\d+)\..*$/, '$1')
-    const state = states.find(({ catalog }) => catalog.minor === minor)
-    const availableMinors = states.map(({ catalog }) => catalog.minor).join(', ')
-    if (!state)
-      throw new UsageError(`${minor} is not a version of this upgrade; available: ${availableMinors}`)
-    // Without a file and an installer, the result is a plain values file.
-    const { file, installer } = isOnlyValues ? { file: null, installer: null } : change.runningSide
-    const { text, kind, hasVersion } = await createStepFile(file, {
-      release: change.config.release.name,
-      ...state,
-      wrapper: change.installer.wrapper,
-    })
-    // An installer's file gets committed, so it may only contain secrets that the `--from` or `--to` file
-    // already has.
-    const { newSideAsWritten: newSide } = change
-    const existingTexts = [file, newSide.installer ? newSide.file : null].join('\n')
-    const name = change.runningSide.sources[0]?.name ?? ''
-    const isInstallerFile = installer !== null && kind === 'file'
-    if (
-      isInstallerFile &&
-      exposesSecret({ name, before: existingTexts, after: text }, listSecrets(state.values))
-    ) {
-      io.err(
-        `The new values have a secret that ${name} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
-      )
-      return { ok: false }
-    }
-    if (installer && kind === 'values')
-      io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
-    else if (installer && !hasVersion)
-      io.err(
-        `The chart version is not in this file. Change it to ${state.catalog.chartVersion} where it is.\n`,
-      )
-    return { ok: true, text }
+    for (const sentence of describeHeaderVersions(change.versionsFromComments)) io.err(`${sentence}\n`)
+    const step = await findUpgradeStep(change, version)
+    if (!isOnlyValues) return rewriteRunningFile(change, step, io)
+    const valuesFile = await createFile(change, step, null)
+    return { ok: true, text: valuesFile.text }
   })
+}
+
+/** @throws UsageError if the upgrade does not go through that version */
+async function findUpgradeStep(change: LoadedChange, version: string): Promise<ChartWithValues> {
+  const { plan } = await planUpgrade(change)
+  const releases = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), plan.to]
+  const minor = stripVersionPrefix(version).replace(patchVersionPattern, '$<minor>')
+  const release = releases.find(({ catalog }) => catalog.minor === minor)
+  if (!release) {
+    const availableMinors = releases.map(({ catalog }) => catalog.minor).join(', ')
+    throw new UsageError(`${minor} is not a version of this upgrade; available: ${availableMinors}`)
+  }
+  return { catalog: release.catalog, values: release.overrides }
+}
+
+/**
+ * Puts the step into the `--from` file. If that is an installer's file, such as a HelmRelease, says what is
+ * left to do.
+ */
+async function rewriteRunningFile(
+  change: LoadedChange,
+  step: ChartWithValues,
+  io: ReadingIo,
+): Promise<FileResult> {
+  const { runningSide } = change
+  const newFile = await createFile(change, step, runningSide.file)
+  const { text } = newFile
+  const isInstallerFile = runningSide.installer !== null
+  if (!isInstallerFile) return { ok: true, text }
+
+  const hasOnlyValues = newFile.kind === 'values'
+  if (hasOnlyValues) {
+    io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
+    return { ok: true, text }
+  }
+  // An installer's file gets committed, so it may only contain secrets that such a file already has.
+  const fileName = runningSide.sources[0]?.name ?? ''
+  const edit = { name: fileName, before: joinInstallerFileTexts(change), after: text }
+  if (exposesSecret(edit, listSecrets(step.values))) {
+    io.err(
+      `The new values have a secret that ${fileName} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
+    )
+    return { ok: false }
+  }
+  if (!newFile.hasVersion) {
+    io.err(`The chart version is not in this file. Change it to ${step.catalog.chartVersion} where it is.\n`)
+  }
+  return { ok: true, text }
+}
+
+/**
+ * Returns the original text with the step's version and values, or a plain values file if there is no such
+ * text.
+ */
+function createFile(change: LoadedChange, step: ChartWithValues, originalText: string | null) {
+  // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
+  const wrapperKey = change.installer.wrapper
+  return createStepFile(originalText, { release: change.config.release.name, ...step, wrapper: wrapperKey })
+}
+
+/** Returns the text of the `--from` file, and that of the `--to` file unless it is a plain values file. */
+function joinInstallerFileTexts({ runningSide, newSideAsWritten }: LoadedChange): string {
+  const runningText = runningSide.file ?? ''
+  const newText = newSideAsWritten.installer ? (newSideAsWritten.file ?? '') : ''
+  return [runningText, newText].join('\n')
+}

@@ -1,8 +1,8 @@
 import type { ExplainedManifest } from '../../core/chart/origins/index.ts'
-import { parseKubeVersion } from '../../core/index.ts'
+import { type JsonObject, parseKubeVersion } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
-import { helmTemplateDefaults } from '../command.ts'
-import { loadRelease, type ReleaseInput } from '../load-release.ts'
+import { helmTemplateDefaults, type ReadingIo } from '../command.ts'
+import { type LoadedRelease, loadRelease, type ReleaseInput } from '../load-release.ts'
 import { hostOptions, defineReleaseOptions } from '../options/common.ts'
 import type { OptionTable } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
@@ -35,7 +35,7 @@ interface RenderInput extends ReleaseInput {
   readonly explain?: boolean | undefined
 }
 
-interface RenderOutcome {
+interface RenderSuccess {
   readonly ok: true
   /**
    * What `render --output json` prints and the library returns: the objects (`docs`), the vCluster
@@ -44,47 +44,56 @@ interface RenderOutcome {
   readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly ExplainedManifest[] }
 }
 
-/** `ok` is false if the values cannot be read, or if Helm would reject them. The notes say why. */
-type RenderResult = RenderOutcome | { readonly ok: false }
+/** `ok` is false if the values cannot be read, or if Helm would reject them. `stderrLines` says why. */
+type RenderResult = RenderSuccess | { readonly ok: false }
 
-/** Renders the objects that Helm would create. @throws UsageError */
-export const renderObjects = (
-  input: RenderInput,
-  operationIo: OperationIo = {},
-): Promise<RenderResult & WithNotes> =>
-  collectNotes(operationIo, async (io): Promise<RenderResult> => {
-    const { kubeVersion = helmTemplateDefaults.kubeVersion, upgrade: isUpgrade = false } = input
-    if (!parseKubeVersion(kubeVersion))
-      throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
-    const loaded = await loadRelease(io, input, helmTemplateDefaults)
-    // The version may come from the file, such as a HelmRelease, and not from an option.
-    warnIfChartUnverified(io, loaded.chart)
-    const rendered = renderRelease(io, loaded, { isUpgrade, kubeVersion })
-    if (!rendered) return { ok: false }
-    const { manifests: docs, config, configHash } = rendered
-    const { versionFromComment } = loaded
-    const output = {
-      docs,
-      config,
-      configHash,
-      ...(versionFromComment && { headerVersion: versionFromComment }),
-    }
-    if (!input.explain) return { ok: true, output }
+/**
+ * Renders the objects that Helm would create.
+ * @throws UsageError
+ */
+export function renderObjects(input: RenderInput, io: OperationIo = {}): Promise<RenderResult & WithNotes> {
+  return collectNotes(io, (collectingIo) => loadAndRender(input, collectingIo))
+}
 
-    // For `--explain`, find the settings behind each line: those that the user has set (`yours`), and the
-    // chart defaults.
-    const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
-    const traces = traceSettings(loaded.chart, {
-      overrides: rendered.values,
-      release: { ...loaded.release, isUpgrade },
-      kubeVersion,
-    })
-    if (!traces)
-      throw new UsageError(
-        `--explain takes at most ${tracingLimits.characters} characters of values, and ${tracingLimits.settings} settings with the defaults`,
-      )
-    return {
-      ok: true,
-      output: { ...output, docs: attachOrigins(docs, [...traces.yours, ...traces.defaults].flat()) },
-    }
-  })
+async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderResult> {
+  const { kubeVersion = helmTemplateDefaults.kubeVersion, upgrade: isUpgrade = false } = input
+  if (!parseKubeVersion(kubeVersion))
+    throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
+  const loadedRelease = await loadRelease(io, input, helmTemplateDefaults)
+  // The version may come from the file, such as a HelmRelease, and not from an option.
+  warnIfChartUnverified(io, loadedRelease.chart)
+  const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
+  if (!rendered) return { ok: false }
+
+  const { manifests, values, config, configHash } = rendered
+  const docs = input.explain
+    ? await explainManifests(manifests, loadedRelease, { values, isUpgrade, kubeVersion })
+    : manifests
+  const { versionFromComment } = loadedRelease
+  const versionField = versionFromComment ? { headerVersion: versionFromComment } : {}
+  return { ok: true, output: { docs, config, configHash, ...versionField } }
+}
+
+/**
+ * Adds to each manifest the settings that decide its lines: both those that the user has set, and chart
+ * defaults.
+ * @throws UsageError if the values are too large for that
+ */
+async function explainManifests(
+  manifests: readonly ExplainedManifest[],
+  { chart, release }: LoadedRelease,
+  {
+    values,
+    isUpgrade,
+    kubeVersion,
+  }: { readonly values: JsonObject; readonly isUpgrade: boolean; readonly kubeVersion: string },
+): Promise<readonly ExplainedManifest[]> {
+  const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
+  const traces = traceSettings(chart, { overrides: values, release: { ...release, isUpgrade }, kubeVersion })
+  if (!traces) {
+    throw new UsageError(
+      `--explain takes at most ${tracingLimits.characters} characters of values, and ${tracingLimits.settings} settings with the defaults`,
+    )
+  }
+  return attachOrigins(manifests, [...traces.yours, ...traces.defaults].flat())
+}

@@ -5,7 +5,9 @@ import type { NamedText } from '../read-input.ts'
  * Wraps a text as the input of an operation. It is decoded like a file, so binary data is rejected in the
  * same way.
  */
-export const createTextInput = (name: string, text: string): NamedText => ({
-  name,
-  ...(decodeFile(new TextEncoder().encode(text)) ?? { text: '', encoding: null }),
-})
+export function createTextInput(name: string, text: string): NamedText {
+  const decodedFile = decodeFile(new TextEncoder().encode(text))
+  // A file without an encoding stands for binary data.
+  if (!decodedFile) return { name, text: '', encoding: null }
+  return { name, ...decodedFile }
+}

@@ -1,15 +1,17 @@
 import { buildFailureTable, type FailureRow, modelInstallation } from '../../core/cluster/failures/index.ts'
-import { countTaintedNodes } from '../../core/cluster/host/index.ts'
+import { countTaintedNodes, type HostFacts } from '../../core/cluster/host/index.ts'
 import {
   defaultConfig,
   defaultKubeVersion,
   planMachines,
   type MachinePlan,
+  type Manifest,
   deriveValuesOnly,
 } from '../../core/index.ts'
+import type { Config } from '../../core/config.ts'
 import type { ReadingIo } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { loadRelease, getExplicitReleaseNames } from '../load-release.ts'
+import { type LoadedRelease, loadRelease, getExplicitReleaseNames } from '../load-release.ts'
 import { loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { type MachinesReport, buildMachinesReport } from '../whatif/machines.ts'
@@ -29,52 +31,100 @@ import { addTeamDefaults } from '../team-options.ts'
 export type WhatifOutcome = { readonly ok: true } & (
   | { readonly kind: 'pods'; readonly report: PodsReport; readonly rows: readonly FailureRow[] }
   | { readonly kind: 'machines'; readonly report: MachinesReport; readonly machines: MachinePlan }
-  /** Only with facts and without values. */
+  /**
+   * The report is about the virtual clusters that run according to the host facts, because there is no values
+   * file.
+   */
   | { readonly kind: 'running'; readonly report: RunningReport }
 )
 
-/** `ok` is false if the values cannot be read, or if Helm would reject them. The notes say why. */
+/** `ok` is false if the values cannot be read, or if Helm would reject them. `stderrLines` says why. */
 export type WhatifResult = (WhatifOutcome | { readonly ok: false }) & WithNotes
 
-/** Finds out what still works after a failure, for how long, and what to do. @throws UsageError */
-export const simulateFailure = (input: WhatifInput, io: OperationIo = {}): Promise<WhatifResult> =>
-  collectNotes(io, (operationIo) => simulate(operationIo, input))
+/** The release of the values file, ready to be simulated. */
+interface SimulatedRelease {
+  readonly loadedRelease: LoadedRelease
+  /** The values, together with the release names and what is known about the host cluster. */
+  readonly config: Config
+  readonly manifests: readonly Manifest[]
+}
 
-async function simulate(io: ReadingIo, input: WhatifInput): Promise<WhatifOutcome | { readonly ok: false }> {
-  const options = addTeamDefaults(input, 'whatif', await loadTeamFile(io, input, input.file?.[0]))
-  const facts = await openHostFacts(io, options.cluster, options.file)
-  if (!options.file && facts?.virtualClusters?.length)
-    return { ok: true, kind: 'running', report: buildRunningReport(facts, options) }
-  const loaded = await loadRelease(io, options, defaultConfig.release)
-  const releaseContext = readReleaseContext(options, loaded, facts)
-  const kubeVersion = releaseContext.cluster.kubeVersion ?? defaultKubeVersion
-  const rendered = renderRelease(io, loaded, { isUpgrade: releaseContext.release.isUpgrade, kubeVersion })
-  if (!rendered) return { ok: false }
-  const config = { ...defaultConfig, ...releaseContext, overrides: rendered.values }
-  // Standalone and Docker run on machines. For all others, this is null, and their pods are simulated below.
-  const machines = planMachines(config)
-  const { versionFromComment } = loaded
-  // The report mentions a chart version that only the header comment of the file gives.
-  const header = versionFromComment && { headerVersion: versionFromComment }
-  if (machines)
-    return {
-      ok: true,
-      kind: 'machines',
-      report: { ...buildMachinesReport(machines, options), ...header },
-      machines,
-    }
-  const { effective } = deriveValuesOnly(config, loaded.chart.catalog)
+/**
+ * Finds out what still works after a failure, for how long, and what to do.
+ * @throws UsageError
+ */
+export function simulateFailure(input: WhatifInput, io: OperationIo = {}): Promise<WhatifResult> {
+  return collectNotes(io, (collectingIo) => chooseAndRunSimulation(input, collectingIo))
+}
+
+async function chooseAndRunSimulation(
+  input: WhatifInput,
+  io: ReadingIo,
+): Promise<WhatifOutcome | { readonly ok: false }> {
+  const teamFile = await loadTeamFile(io, input, input.file?.[0])
+  const options = addTeamDefaults(input, 'whatif', teamFile)
+  const { cluster: hostFactFiles, file: valuesFiles } = options
+  const hostFacts = await openHostFacts(io, hostFactFiles, valuesFiles)
+  if (!valuesFiles && hostFacts?.virtualClusters?.length) {
+    return { ok: true, kind: 'running', report: buildRunningReport(hostFacts, options) }
+  }
+
+  const release = await loadAndRenderRelease(options, hostFacts, io)
+  if (!release) return { ok: false }
+  // Only Standalone and Docker run directly on machines. All others get no such plan, and run as pods.
+  const machines = planMachines(release.config)
+  return machines ? simulateMachines(release, machines, options) : simulatePods(release, hostFacts, options)
+}
+
+/** Returns null if the values cannot be read, or if Helm would reject them. */
+async function loadAndRenderRelease(
+  options: WhatifInput,
+  hostFacts: HostFacts | null,
+  io: ReadingIo,
+): Promise<SimulatedRelease | null> {
+  const loadedRelease = await loadRelease(io, options, defaultConfig.release)
+  const configWithoutValues = readReleaseContext(options, loadedRelease, hostFacts)
+  const kubeVersion = configWithoutValues.cluster.kubeVersion ?? defaultKubeVersion
+  const { isUpgrade } = configWithoutValues.release
+  const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
+  if (!rendered) return null
+  const config = { ...defaultConfig, ...configWithoutValues, overrides: rendered.values }
+  return { loadedRelease, config, manifests: rendered.manifests }
+}
+
+function simulateMachines(
+  { loadedRelease }: SimulatedRelease,
+  machines: MachinePlan,
+  options: WhatifInput,
+): WhatifOutcome {
+  const report = addHeaderVersion(buildMachinesReport(machines, options), loadedRelease)
+  return { ok: true, kind: 'machines', report, machines }
+}
+
+function simulatePods(
+  { loadedRelease, config, manifests }: SimulatedRelease,
+  hostFacts: HostFacts | null,
+  options: WhatifInput,
+): WhatifOutcome {
+  const { effective } = deriveValuesOnly(config, loadedRelease.chart.catalog)
+  const taintedNodeCount = options.tainted ?? (hostFacts && countTaintedNodes(hostFacts))
+  // `allNodes` also models the nodes without pods, which are otherwise left out for speed.
   const installation = modelInstallation(
     config,
-    { manifests: rendered.manifests, effective },
-    { allNodes: true, tainted: options.tainted ?? (facts && countTaintedNodes(facts)) },
+    { manifests, effective },
+    { allNodes: true, tainted: taintedNodeCount },
   )
   if (!installation) throw new UsageError('these values render no control plane')
   const failure = readNodeFailure(installation.nodes, options)
   const rows = buildFailureTable(installation)
-  const report = {
-    ...buildPodsReport(installation, rows, failure, getExplicitReleaseNames(loaded)),
-    ...header,
-  }
-  return { ok: true, kind: 'pods', report, rows }
+  const podsReport = buildPodsReport(installation, rows, failure, getExplicitReleaseNames(loadedRelease))
+  return { ok: true, kind: 'pods', report: addHeaderVersion(podsReport, loadedRelease), rows }
+}
+
+/** A report mentions the chart version if only a comment at the top of the file gives it. */
+function addHeaderVersion<Report extends object>(
+  report: Report,
+  { versionFromComment }: LoadedRelease,
+): Report {
+  return versionFromComment ? { ...report, headerVersion: versionFromComment } : report
 }

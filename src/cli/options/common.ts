@@ -3,9 +3,10 @@ import type { OptionTable, OptionValues } from './table.ts'
 import type { Release, Licence, ClusterPurpose } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
-// Options that several commands share. `table.ts` explains the fields of a declaration.
+// Declares the options that several commands share. Parsing, help and shell completion are generated from
+// these declarations.
 
-/** Allowed values of options and requests. */
+/** The words that each option accepts, on the command line and in requests from other programs. */
 export const optionValues = {
   purpose: ['development', 'staging', 'production'],
   installer: installerIds,
@@ -104,6 +105,7 @@ export const defineConfigurationOptions = (defaults: Pick<Release, 'name' | 'nam
 
 export type ConfigurationOptions = OptionValues<ReturnType<typeof defineConfigurationOptions>>
 
+/** `--cluster`, which names files with the output of kubectl. */
 export const clusterOption = {
   type: 'list',
   argument: 'FILE',
@@ -122,13 +124,13 @@ export const teamOptions = {
   printConfig: { type: 'flag', help: 'print which of them apply, and where each one is from' },
 } as const satisfies OptionTable
 
-export const defineInstallerOption = (fallback: string) =>
+export const defineInstallerOption = (defaultDescription: string) =>
   ({
     type: 'choice',
     argument: 'WORD',
     choices: optionValues.installer,
     help: 'what installs the release',
-    defaultDescription: fallback,
+    defaultDescription,
   }) as const satisfies OptionTable[string]
 
 /** `--output`. The first format is the default. */
@@ -143,8 +145,8 @@ export const defineOutputOption = <const Formats extends readonly [string, ...st
   }) as const
 
 /**
- * The error for an invalid `--output` in `plan`, `render` and `rules`. They keep this wording because it has
- * been released.
+ * The error for an invalid `--output` in `plan`, `render` and `rules`. It differs from the usual error for a
+ * wrong choice, to stay compatible with earlier releases.
  */
 export const describeUnknownFormat = (text: string): string => `unknown output format "${text}"`
 

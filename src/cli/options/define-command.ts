@@ -11,7 +11,7 @@ interface CommandDefinition<Table extends OptionTable> {
   readonly details: string
   readonly allowPositionals?: true
   /** @throws UsageError */
-  run(options: OptionValues<Table>, io: Io, positionals: readonly string[]): Promise<ExitCode>
+  run(optionValues: OptionValues<Table>, io: Io, positionals: readonly string[]): Promise<ExitCode>
 }
 
 /** Creates a command whose parsing, help and completion all come from its table of options. */
@@ -24,7 +24,8 @@ export const defineCommand = <Table extends OptionTable>(
     return `${parts.filter((part) => part !== '').join('\n\n')}\n`
   },
   run: async (args, io) => {
-    const { options, positionals } = parseOptions(definition.options, args, definition.allowPositionals)
-    return definition.run(options, io, positionals)
+    const { options: optionTable, allowPositionals = false } = definition
+    const { options: optionValues, positionals } = parseOptions(optionTable, args, { allowPositionals })
+    return definition.run(optionValues, io, positionals)
   },
 })

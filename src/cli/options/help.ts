@@ -1,37 +1,51 @@
 import { toFlag, type OptionDeclaration, type OptionTable } from './table.ts'
 
-const maxColumns = 120
+const maxLineLength = 120
+const spacesBetweenColumns = 2
 
 /** Formats the part of a command's help that lists its options, in two columns. */
 export function formatOptionsHelp(table: OptionTable): string {
-  const rows = Object.entries(table).map(([key, option]) => {
-    const short = option.short === undefined ? '   ' : `-${option.short},`
-    const argument = option.type === 'flag' ? '' : ` ${option.argument}`
-    return { name: `  ${short} ${toFlag(key)}${argument}`, text: describeOption(option) }
+  const rows = Object.entries(table).map(([key, option]) => ({
+    synopsis: formatSynopsis(key, option),
+    description: describeOption(option),
+  }))
+  const indent = Math.max(0, ...rows.map(({ synopsis }) => synopsis.length)) + spacesBetweenColumns
+  const rowTexts = rows.map(({ synopsis, description }) => {
+    const descriptionLines = wrapWords(description, maxLineLength - indent)
+    return synopsis.padEnd(indent) + descriptionLines.join(`\n${' '.repeat(indent)}`)
   })
-  const indent = Math.max(0, ...rows.map(({ name }) => name.length)) + 2
-  return rows
-    .map(
-      ({ name, text }) =>
-        name.padEnd(indent) + wrap(text, maxColumns - indent).join(`\n${' '.repeat(indent)}`),
-    )
-    .join('\n')
+  return rowTexts.join('\n')
+}
+
+/** Returns, for example, `-f, --file FILE` with its indentation. */
+function formatSynopsis(key: string, option: OptionDeclaration): string {
+  const shortFlag = option.short === undefined ? '   ' : `-${option.short},`
+  const argument = option.type === 'flag' ? '' : ` ${option.argument}`
+  return `  ${shortFlag} ${toFlag(key)}${argument}`
 }
 
 function describeOption(option: OptionDeclaration): string {
-  const fallback = option.defaultDescription ?? (option.type === 'flag' ? undefined : option.default)
-  const defaultText = fallback === undefined ? '' : ` (${fallback})`
-  if (option.type !== 'choice') return option.help + defaultText
-  const former = option.formerName ? `; formerly ${toFlag(option.formerName.key)}` : ''
-  return `${option.help}: ${option.choices.join(', ')}${defaultText}${former}`
+  const defaultValue = option.type === 'flag' ? undefined : option.default
+  const shownDefault = option.defaultDescription ?? defaultValue
+  const defaultSuffix = shownDefault === undefined ? '' : ` (${shownDefault})`
+  if (option.type !== 'choice') return option.help + defaultSuffix
+  // Only an option with choices can declare a former name.
+  const formerNameSuffix = option.formerName ? `; formerly ${toFlag(option.formerName.key)}` : ''
+  return `${option.help}: ${option.choices.join(', ')}${defaultSuffix}${formerNameSuffix}`
 }
 
-function wrap(text: string, width: number): readonly string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1)
-    if (last !== undefined && last.length + word.length < width) lines[lines.length - 1] = `${last} ${word}`
-    else lines.push(word)
+function wrapWords(text: string, maxLength: number): readonly string[] {
+  const [firstWord = '', ...otherWords] = text.split(' ')
+  const fullLines: string[] = []
+  let line = firstWord
+  for (const word of otherWords) {
+    const extendedLine = `${line} ${word}`
+    if (extendedLine.length <= maxLength) {
+      line = extendedLine
+    } else {
+      fullLines.push(line)
+      line = word
+    }
   }
-  return lines
+  return [...fullLines, line]
 }

@@ -46,7 +46,9 @@ describe('arguments and objects', () => {
 
   it('rejects other arguments beside one that stands alone', () => {
     for (const other of ['--nodes=1', 'file'])
-      expect(() => parseOptions(table, ['--batch', other], true)).toThrow('--batch takes no other option')
+      expect(() => parseOptions(table, ['--batch', other], { allowPositionals: true })).toThrow(
+        '--batch takes no other option',
+      )
   })
 })
 

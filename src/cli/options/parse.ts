@@ -3,52 +3,112 @@ import { UsageError } from '../usage-error.ts'
 import { toFlag, type OptionDeclaration, toOptionName, type OptionTable, type OptionValues } from './table.ts'
 
 // Parses and validates options against a command's table, whether they come from the command line or from a
-// program that calls the library.
+// program that calls the library. An option has three spellings: its key (`kubeVersion`), its name
+// (`kube-version`) and its flag (`--kube-version`).
 
-/** An option under its current or its former name. */
+/** The declaration of an option in the form that Node's `parseArgs` takes. */
+type NodeOption = NonNullable<ParseArgsConfig['options']>[string]
+
+/** An option under its current or its former key. */
 interface AcceptedOption {
-  readonly declared: OptionDeclaration
-  /** The key of the current name. */
-  readonly current: string
+  readonly declaration: OptionDeclaration
+  readonly currentKey: string
 }
 
-function listAcceptedOptions(table: OptionTable): ReadonlyMap<string, AcceptedOption> {
-  const accepted = new Map<string, AcceptedOption>()
-  for (const [current, declared] of Object.entries(table)) {
-    accepted.set(current, { declared, current })
-    if (declared.type !== 'choice' || !declared.formerName) continue
-    const { key, choices = declared.choices } = declared.formerName
-    accepted.set(key, { declared: { ...declared, choices }, current })
-  }
-  return accepted
-}
+/** Matches a whole number from 0 to 99999. */
+const countPattern = /^\d{1,5}$/
 
-/** Reads the arguments of a command. @throws UsageError */
+/**
+ * Reads the arguments of a command.
+ * @throws UsageError
+ */
 export function parseOptions<Table extends OptionTable>(
   table: Table,
   args: readonly string[],
-  allowPositionals = false,
+  { allowPositionals = false } = {},
 ): { readonly options: OptionValues<Table>; readonly positionals: readonly string[] } {
-  const config: NonNullable<ParseArgsConfig['options']> = {}
-  const keys = new Map<string, string>()
-  for (const [key, { declared }] of listAcceptedOptions(table)) {
-    const { type, short } = declared
-    keys.set(toOptionName(key), key)
-    config[toOptionName(key)] = {
-      type: type === 'flag' ? 'boolean' : 'string',
-      multiple: type === 'list',
-      ...(short !== undefined && { short }),
-    }
+  const nodeOptions: Record<string, NodeOption> = {}
+  const keysByName = new Map<string, string>()
+  for (const [key, { declaration }] of indexAcceptedOptions(table)) {
+    keysByName.set(toOptionName(key), key)
+    nodeOptions[toOptionName(key)] = toNodeOption(declaration)
   }
-  const { values, positionals } = splitArguments({ args: [...args], options: config, allowPositionals })
-  const passed = Object.entries(values).map(([name, value]) => [keys.get(name) ?? name, value] as const)
-  // An option that is declared `alone`, such as --batch, allows no other argument.
-  if (passed.length + positionals.length > 1)
-    for (const [key] of passed) {
-      const reason = table[key]?.whyNoOtherArguments
-      if (reason !== undefined) throw new UsageError(`${toFlag(key)} takes no other option; ${reason}`)
-    }
-  return { options: checkOptions(table, Object.fromEntries(passed)), positionals }
+  const { values, positionals } = splitArguments({ args: [...args], options: nodeOptions, allowPositionals })
+  const passedEntries = Object.entries(values).map(
+    ([name, value]) => [keysByName.get(name) ?? name, value] as const,
+  )
+  const passedOptions = Object.fromEntries(passedEntries)
+
+  const hasSeveralArguments = passedEntries.length + positionals.length > 1
+  if (hasSeveralArguments) assertOptionsCanBeCombined(table, Object.keys(passedOptions))
+  return { options: checkOptions(table, passedOptions), positionals }
+}
+
+/**
+ * Checks options that a program passes as an object, with the messages of the command line, and adds the
+ * defaults. The value of a former key is also set under the current one.
+ * @throws UsageError
+ */
+export function checkOptions<Table extends OptionTable>(
+  table: Table,
+  passedOptions: object,
+): OptionValues<Table> {
+  const acceptedOptions = indexAcceptedOptions(table)
+  const passedValuesByKey = new Map<string, unknown>(
+    Object.entries(passedOptions).filter(
+      ([, value]) => value !== undefined && value !== null && value !== false,
+    ),
+  )
+  const options: Record<string, unknown> = {}
+  for (const [key, value] of passedValuesByKey) {
+    const option = acceptedOptions.get(key)
+    if (!option) throw new UsageError(`Unknown option '${toFlag(key)}'`)
+    const { declaration, currentKey } = option
+    const isOverriddenByCurrentKey = key !== currentKey && passedValuesByKey.has(currentKey)
+    if (isOverriddenByCurrentKey) continue
+    const parsedValue = parseValue(toFlag(key), declaration, value)
+    options[key] = parsedValue
+    options[currentKey] = parsedValue
+  }
+  for (const [key, declaration] of Object.entries(table)) {
+    if (declaration.type !== 'flag' && declaration.default !== undefined) options[key] ??= declaration.default
+  }
+  return options as OptionValues<Table>
+}
+
+/**
+ * Returns the text if it is one of the choices.
+ * @throws UsageError otherwise, with a message that starts with `labelInErrors`
+ */
+export function readChoice<Choice extends string>(
+  labelInErrors: string,
+  text: string,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((candidate) => candidate === text)
+  if (choice === undefined)
+    throw new UsageError(`${labelInErrors} takes ${choices.join(', ')}, not ${JSON.stringify(text)}`)
+  return choice
+}
+
+/** Maps each current and former key to its option. */
+function indexAcceptedOptions(table: OptionTable): ReadonlyMap<string, AcceptedOption> {
+  const optionsByKey = new Map<string, AcceptedOption>()
+  for (const [currentKey, declaration] of Object.entries(table)) {
+    optionsByKey.set(currentKey, { declaration, currentKey })
+    if (declaration.type !== 'choice' || !declaration.formerName) continue
+    const { key: formerKey, choices = declaration.choices } = declaration.formerName
+    optionsByKey.set(formerKey, { declaration: { ...declaration, choices }, currentKey })
+  }
+  return optionsByKey
+}
+
+function toNodeOption({ type, short }: OptionDeclaration): NodeOption {
+  const option: NodeOption = {
+    type: type === 'flag' ? 'boolean' : 'string',
+    multiple: type === 'list',
+  }
+  return short === undefined ? option : { ...option, short }
 }
 
 function splitArguments(config: ParseArgsConfig): { values: object; positionals: readonly string[] } {
@@ -59,57 +119,42 @@ function splitArguments(config: ParseArgsConfig): { values: object; positionals:
   }
 }
 
-/**
- * Checks options that a program passes as an object, with the messages of the command line, and adds the
- * defaults. The value of a former name is also set under the current one. @throws UsageError
- */
-export function checkOptions<Table extends OptionTable>(table: Table, passed: object): OptionValues<Table> {
-  const accepted = listAcceptedOptions(table)
-  const present = new Map<string, unknown>(
-    Object.entries(passed).filter(([, value]) => value !== undefined && value !== null && value !== false),
-  )
-  const options: Record<string, unknown> = {}
-  for (const [key, value] of present) {
-    const option = accepted.get(key)
-    if (!option) throw new UsageError(`Unknown option '${toFlag(key)}'`)
-    // If both names of an option are passed, the current one wins.
-    if (key !== option.current && present.has(option.current)) continue
-    const checkedValue = checkValue(toFlag(key), option.declared, value)
-    options[key] = checkedValue
-    options[option.current] = checkedValue
+/** Some options, such as `--batch`, allow no other argument. */
+function assertOptionsCanBeCombined(table: OptionTable, keys: readonly string[]): void {
+  for (const key of keys) {
+    const reason = table[key]?.whyNoOtherArguments
+    if (reason !== undefined) throw new UsageError(`${toFlag(key)} takes no other option; ${reason}`)
   }
-  for (const [key, declared] of Object.entries(table))
-    if (declared.type !== 'flag' && declared.default !== undefined) options[key] ??= declared.default
-  return options as OptionValues<Table>
 }
 
-function checkValue(flag: string, declared: OptionDeclaration, value: unknown): unknown {
-  if (declared.type === 'flag') {
+function parseValue(flag: string, declaration: OptionDeclaration, value: unknown): unknown {
+  const isBooleanOption = declaration.type === 'flag'
+  if (isBooleanOption) {
     if (value !== true) throw new UsageError(`Option '${flag}' does not take an argument`)
     return true
   }
   // A value may be a single item or a list. Unless the option is a list, the last item counts.
-  const texts = [value].flat().map((item) => {
-    if (typeof item === 'string' || typeof item === 'number') return String(item)
-    throw new UsageError(`Option '${flag} <value>' argument missing`)
-  })
-  const text = texts.at(-1)
-  if (text === undefined) return undefined
-  if (declared.type === 'choice') {
-    if (declared.describeInvalidValue && !declared.choices.includes(text))
-      throw new UsageError(declared.describeInvalidValue(text))
-    return readChoice(flag, text, declared.choices)
+  const texts = [value].flat().map((item) => toArgumentText(flag, item))
+  const lastText = texts.at(-1)
+  if (lastText === undefined) return undefined
+  if (declaration.type === 'choice') {
+    if (declaration.describeInvalidValue && !declaration.choices.includes(lastText)) {
+      throw new UsageError(declaration.describeInvalidValue(lastText))
+    }
+    return readChoice(flag, lastText, declaration.choices)
   }
-  if (declared.type !== 'count') return declared.type === 'list' ? texts : text
-  if (!/^\d{1,5}$/.test(text))
-    throw new UsageError(`${flag} takes a whole number, not ${JSON.stringify(text)}`)
-  return Number(text)
+  if (declaration.type === 'list') return texts
+  if (declaration.type === 'count') return parseCount(flag, lastText)
+  return lastText
 }
 
-/** Checks that a text is one of some words. @throws UsageError */
-export function readChoice<Word extends string>(option: string, text: string, words: readonly Word[]): Word {
-  const word = words.find((candidate) => candidate === text)
-  if (word === undefined)
-    throw new UsageError(`${option} takes ${words.join(', ')}, not ${JSON.stringify(text)}`)
-  return word
+function toArgumentText(flag: string, item: unknown): string {
+  if (typeof item === 'string' || typeof item === 'number') return String(item)
+  throw new UsageError(`Option '${flag} <value>' argument missing`)
+}
+
+function parseCount(flag: string, text: string): number {
+  if (!countPattern.test(text))
+    throw new UsageError(`${flag} takes a whole number, not ${JSON.stringify(text)}`)
+  return Number(text)
 }

@@ -22,62 +22,85 @@ import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../b
 
 // `plan --batch`: each line of JSON describes one change, and is answered with its effects.
 
-/** One side of a change. `created`: the chart version of the first installation. */
-const sideField = createObjectSchema({
+/** One side of a change: the release that runs (`from`), or the desired one (`to`). */
+const sideSchema = createObjectSchema({
   chart: chartVersionSchema,
   values: withDefaultValue(valuesInputSchema, ''),
+  /** The chart version of the first installation. */
   created: withDefaultNull(chartVersionSchema),
   name: withDefaultNull(stringSchema),
   namespace: withDefaultNull(stringSchema),
+  /** The namespace in which Helm keeps its record of the release, which Flux can set separately. */
   storageNamespace: withDefaultNull(stringSchema),
 })
-const identityParts = ['name', 'namespace', 'storageNamespace'] as const
-const changeRequest = createObjectSchema({ from: sideField, to: sideField })
+const requestSchema = createObjectSchema({ from: sideSchema, to: sideSchema })
+type ChangeRequest = SchemaOutput<typeof requestSchema>
 
-/** Answers each line of `plan --batch` with the effects of its change. */
-export const planLines = (lines: readonly string[]): Promise<string> =>
-  answerEach(lines, { type: changeRequest, answer: answerChange })
+const identityFields = ['name', 'namespace', 'storageNamespace'] as const
 
-async function answerChange({ from, to }: SchemaOutput<typeof changeRequest>): Promise<object> {
-  const [oldValues, newValues] = [parseValuesInput(from.values), parseValuesInput(to.values)]
-  if (!oldValues.ok) return toSchemaError(`from.values: ${oldValues.message}`)
-  if (!newValues.ok) return toSchemaError(`to.values: ${newValues.message}`)
-  const runningChart = await loadBuiltInChart(from.chart)
-  const newChart = await loadBuiltInChart(to.chart)
-  if (!newChart) return toSchemaError(describeUnknownChart(to.chart))
-  if (!runningChart) return toSchemaError(describeUnknownChart(from.chart))
-  // Another name or namespace makes it another release. A part that a side omits is null, and does not count.
-  const isReplaced = identityParts.some(
-    (part) => from[part] !== null && to[part] !== null && from[part] !== to[part],
-  )
-  if (isReplaced) return { effects: [toEffectJson(releaseReplacedEffect)] }
-  const oldRelease = {
-    ...renderState(from.chart, oldValues.values, runningChart),
-    firstInstalledMinor: from.created && stripVersionPrefix(from.created),
-  }
-  const newRelease = renderState(to.chart, newValues.values, newChart)
-  const chart = { ...newChart, runningChart }
-  const { errors } = findNewFindings(
-    { config: defaultConfig, runningRelease: oldRelease, chart, getLintEnvironment: createCliEnvironment },
-    newRelease,
-  )
-  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  const effects = listChangeEffects(oldRelease, newRelease, invalidPaths)
-  return { effects: effects.map(toEffectJson) }
-}
-
-const toSchemaError = (message: string): object => ({ error: { kind: 'schema', message } })
-
-/** Rendered states by chart and values, because consecutive lines are often about the same cluster. */
-const stateCache = new Map<string, RenderedRelease>()
+/**
+ * Rendered releases by chart version and values, because consecutive lines are often about the same cluster.
+ */
+const releaseCache = new Map<string, RenderedRelease>()
 const maxCacheSize = 64
 
-function renderState(chart: string, values: JsonObject, version: LoadedChart): RenderedRelease {
-  const key = `${chart} ${JSON.stringify(values)}`
-  const cached = stateCache.get(key)
-  if (cached) return cached
-  const state = renderReleaseWithExactChart(defaultConfig, version, values, nodeJsEncodings)
-  if (stateCache.size >= maxCacheSize) stateCache.clear()
-  stateCache.set(key, state)
-  return state
+/** Answers each line of `plan --batch` with the effects of its change. */
+export function planLines(lines: readonly string[]): Promise<string> {
+  return answerEach(lines, { type: requestSchema, answer: answerChange })
+}
+
+async function answerChange(request: ChangeRequest): Promise<object> {
+  const { from, to } = request
+  const runningValues = parseValuesInput(from.values)
+  const newValues = parseValuesInput(to.values)
+  if (!runningValues.ok) return toErrorAnswer(`from.values: ${runningValues.message}`)
+  if (!newValues.ok) return toErrorAnswer(`to.values: ${newValues.message}`)
+
+  const runningChart = await loadBuiltInChart(from.chart)
+  const newChart = await loadBuiltInChart(to.chart)
+  if (!newChart) return toErrorAnswer(describeUnknownChart(to.chart))
+  if (!runningChart) return toErrorAnswer(describeUnknownChart(from.chart))
+  if (isReleaseReplaced(request)) return { effects: [toEffectJson(releaseReplacedEffect)] }
+
+  const runningRelease = {
+    ...renderWithCache(from.chart, runningChart, runningValues.values),
+    firstInstalledMinor: from.created && stripVersionPrefix(from.created),
+  }
+  const newRelease = renderWithCache(to.chart, newChart, newValues.values)
+  const { errors } = findNewFindings(
+    {
+      config: defaultConfig,
+      runningRelease,
+      chart: { ...newChart, runningChart },
+      getLintEnvironment: createCliEnvironment,
+    },
+    newRelease,
+  )
+  // The first path of a finding is its most relevant one.
+  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
+  return { effects: listChangeEffects(runningRelease, newRelease, invalidPaths).map(toEffectJson) }
+}
+
+/**
+ * Another name or namespace makes it another release. A field that a side omits is null, and does not count.
+ */
+function isReleaseReplaced({ from, to }: ChangeRequest): boolean {
+  return identityFields.some(
+    (field) => from[field] !== null && to[field] !== null && from[field] !== to[field],
+  )
+}
+
+/** The output has the kind `schema` for all these errors, including unreadable YAML and an unknown chart. */
+function toErrorAnswer(message: string): object {
+  return { error: { kind: 'schema', message } }
+}
+
+function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonObject): RenderedRelease {
+  const cacheKey = `${chartVersion} ${JSON.stringify(values)}`
+  const cachedRelease = releaseCache.get(cacheKey)
+  if (cachedRelease) return cachedRelease
+  const release = renderReleaseWithExactChart(defaultConfig, chart, values, nodeJsEncodings)
+  if (releaseCache.size >= maxCacheSize) releaseCache.clear()
+  releaseCache.set(cacheKey, release)
+  return release
 }

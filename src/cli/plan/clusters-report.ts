@@ -17,18 +17,25 @@ import {
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import { createCliEnvironment } from '../command.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
-import { formatInstallerJson } from './json.ts'
+import { toClustersAssessmentJson } from './clusters-json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
-import { toSettingsJson } from './settings-json.ts'
 import { describeRejection } from '../describe-rejection.ts'
 
-// The report of `plan FOLDER`: a table of all virtual clusters with their next safe upgrade, as text,
-// Markdown or JSON. A cluster's `next` is that upgrade, or null. `faults` are the files that cannot be read
-// or evaluated. A cluster that runs but is in no file has an empty file name.
+// The report of `plan FOLDER`: a table of all virtual clusters with their next safe upgrade, and sentences
+// below it. This file has the text and Markdown formats.
 
-export interface ComparedFleet extends ClustersAssessment {
-  readonly clusters: readonly AssessedCluster[]
+type PlanFormat = (typeof planFormats)[number]
+
+/** What the text and Markdown formats both show, in this order. */
+interface ReportContent {
+  readonly title: string
+  readonly headerRow: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** Each starts with the virtual clusters that it is about. */
+  readonly clusterSentences: readonly string[]
+  readonly unreadableFileMessages: readonly string[]
+  readonly generalSentences: readonly string[]
 }
 
 const columnTitles = ['Cluster', 'Installed by', 'Chart', 'Support', 'Blockers', 'Next safe step', 'File']
@@ -36,210 +43,171 @@ const columnTitles = ['Cluster', 'Installed by', 'Chart', 'Support', 'Blockers',
 /** The table cell for an empty or unknown value. */
 const emptyCell = '–'
 
-function nameInstaller({ installerTool, importedRelease }: AssessedCluster): string {
-  if (installerTool === defaultInstallerId && importedRelease.installer?.isRendered) return 'Kustomize'
+/** Matches a version with three parts, such as `0.36.1`, but not `0.36`. */
+const threePartVersionPattern = /\.\d+\./
+
+/** Reports each virtual cluster with its next safe upgrade. The text ends with a newline. */
+export function formatClustersReport(assessment: ClustersAssessment, format: PlanFormat): string {
+  if (format === 'json') return `${toLogSafeJson(toClustersAssessmentJson(assessment), 2)}\n`
+  const content = collectContent(assessment, format)
+  const paragraphs = format === 'markdown' ? formatMarkdownParagraphs(content) : formatTextParagraphs(content)
+  return toLogSafeText(`${paragraphs.join('\n\n')}\n`)
+}
+
+function formatMarkdownParagraphs(content: ReportContent): readonly string[] {
+  const { headerRow } = content
+  const separatorLine = `|${' --- |'.repeat(headerRow.length)}`
+  const table = [
+    formatMarkdownTableRow(headerRow),
+    separatorLine,
+    ...content.rows.map(formatMarkdownTableRow),
+  ].join('\n')
+  const lists = [content.clusterSentences, content.unreadableFileMessages]
+    .filter((items) => items.length > 0)
+    .map((items) => items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n'))
+  return [`### ${content.title}`, table, ...lists, ...content.generalSentences]
+}
+
+function formatTextParagraphs(content: ReportContent): readonly string[] {
+  const body = [
+    formatColumns([content.headerRow, ...content.rows]).trimEnd(),
+    content.clusterSentences.map(toPrintableLine).join('\n'),
+    content.unreadableFileMessages.map(toPrintableLine).join('\n'),
+  ]
+  return [content.title, ...body.filter((paragraph) => paragraph !== ''), ...content.generalSentences]
+}
+
+function collectContent(assessment: ClustersAssessment, format: PlanFormat): ReportContent {
+  const { clusters, importProblems } = assessment
+  const upgradableCount = clusters.filter(({ nextUpgrade }) => nextUpgrade).length
+  const hasRunningColumn = clusters.some(hasRunningState)
+  const formatRow = (cluster: AssessedCluster): readonly string[] =>
+    hasRunningColumn
+      ? [...formatCells(cluster), describeRunningState(cluster) ?? emptyCell]
+      : formatCells(cluster)
+  return {
+    title: `${upgradableCount} of ${clusters.length} virtual clusters can be upgraded`,
+    headerRow: hasRunningColumn ? [...columnTitles, 'Running'] : columnTitles,
+    rows: clusters.map(formatRow),
+    clusterSentences: listClusterSentences(clusters, format),
+    unreadableFileMessages: importProblems.flatMap(({ file, ...problem }) =>
+      describeRejection(file.name, problem),
+    ),
+    generalSentences: listGeneralSentences(assessment),
+  }
+}
+
+/** Whether the facts about the host cluster say anything about this virtual cluster. */
+function hasRunningState(cluster: AssessedCluster): boolean {
+  return describeRunningState(cluster) !== null
+}
+
+function formatCells(cluster: AssessedCluster): readonly string[] {
+  const blockerTitles = new Set(cluster.blockers.map(({ title }) => title))
+  const { headline, details } = formatNextStep(cluster)
+  return [
+    cluster.uniqueLabel,
+    formatInstallerCell(cluster),
+    cluster.version ?? emptyCell,
+    cluster.support ? formatSupportStatus(cluster.support, keepIsoDate) : emptyCell,
+    [...blockerTitles].join(', ') || emptyCell,
+    `${headline} ${details}`.trim(),
+    cluster.file.name || emptyCell,
+  ]
+}
+
+/** The table shows dates as they are stored, such as `2026-12-22`. */
+function keepIsoDate(date: string): string {
+  return date
+}
+
+function formatInstallerCell({ installerTool, importedRelease }: AssessedCluster): string {
+  // A chart that Kustomize renders counts as installed by the default tool, Helm, although Helm has no
+  // release.
+  const isRenderedByKustomize = installerTool === defaultInstallerId && importedRelease.installer?.isRendered
+  if (isRenderedByKustomize) return 'Kustomize'
   return installerTool ? installerTraitsById[installerTool].title : emptyCell
 }
 
-function formatNextStepCell(cluster: AssessedCluster): string {
-  const { headline, details } = formatNextStep(cluster)
-  return `${headline} ${details}`.trim()
+function listClusterSentences(clusters: readonly AssessedCluster[], format: PlanFormat): readonly string[] {
+  const sharedVersionSentences = describeSharedVersions(clusters)
+  const sentencesOfEachCluster = clusters.map((cluster) => {
+    const sentences = describeCluster(cluster, format)
+    const sharedVersionSentence = sharedVersionSentences.get(cluster)
+    if (sharedVersionSentence !== undefined) sentences.push(sharedVersionSentence)
+    return { label: cluster.uniqueLabel, texts: sentences }
+  })
+  return mergeClusterNotes(sentencesOfEachCluster)
 }
 
-const formatCells = (cluster: AssessedCluster): readonly string[] => [
-  cluster.uniqueLabel,
-  nameInstaller(cluster),
-  cluster.version ?? emptyCell,
-  cluster.support ? formatSupportStatus(cluster.support, (date) => date) : emptyCell,
-  [...new Set(cluster.blockers.map(({ title }) => title))].join(', ') || emptyCell,
-  formatNextStepCell(cluster),
-  cluster.file.name || emptyCell,
-]
+function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[] {
+  const sentences = format === 'text' ? cluster.blockers.map(({ text }) => text) : []
+  sentences.push(...cluster.laterUpgradeNotes)
+  if (cluster.versionFromComment) {
+    sentences.push(
+      `${describeHeaderVersion(cluster.versionFromComment)} Set the running version with --from-chart.`,
+    )
+  }
+  for (const field of cluster.installerReport.uncheckedFields) {
+    sentences.push(`${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`)
+  }
+  const installationDoubt = describeUncertainInstallation(cluster)
+  if (installationDoubt !== null) sentences.push(installationDoubt)
+  return sentences
+}
 
 /**
- * Whether the exact version is unknown: the files have a range or no version, and there are no facts about
- * the running cluster.
+ * Virtual clusters may take their chart version from the same line of a file, so upgrading one upgrades all.
+ * Gives the first upgradable one of each such group a sentence that lists the others.
  */
-function isVersionVague(cluster: AssessedCluster): boolean {
-  const hasPatchNumber = /\.\d+\./.test(cluster.version ?? '')
-  return !hasPatchNumber && describeRunningState(cluster) === null
+function describeSharedVersions(clusters: readonly AssessedCluster[]): ReadonlyMap<AssessedCluster, string> {
+  const sentencesByCluster = new Map<AssessedCluster, string>()
+  for (const group of new Set(groupBySharedVersion(clusters).values())) {
+    const firstUpgradable = group.find(({ nextUpgrade }) => nextUpgrade)
+    if (!firstUpgradable) continue
+    const otherLabels = group
+      .filter((member) => member !== firstUpgradable)
+      .map(({ uniqueLabel }) => uniqueLabel)
+    sentencesByCluster.set(
+      firstUpgradable,
+      `The line with its version is also that of ${otherLabels.join(', ')}.`,
+    )
+  }
+  return sentencesByCluster
 }
 
-/** Lists the sentences below the table that are about all virtual clusters. */
-function listGeneralNotes(fleet: ComparedFleet): readonly string[] {
-  const { clusters } = fleet
-  const notes: string[] = []
+/** Lists the sentences at the end of the report, which are about all virtual clusters. */
+function listGeneralSentences(assessment: ClustersAssessment): readonly string[] {
+  const { clusters, unrelatedFileCount } = assessment
+  const sentences: string[] = []
   const upgradeLimit = describeUpgradeLimit({ today: createCliEnvironment().today ?? supportFactsDate })
-  if (
-    upgradeLimit !== null &&
-    clusters.some(({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest')
+  const isLimitRelevant = clusters.some(
+    ({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest',
   )
-    notes.push(upgradeLimit)
-  if (clusters.some(({ version }) => version === null))
-    notes.push(
+  if (upgradeLimit !== null && isLimitRelevant) sentences.push(upgradeLimit)
+  if (clusters.some(({ version }) => version === null)) {
+    sentences.push(
       'Some files have no chart version. If all of these run the same one, set it with --from-chart.',
     )
-  if (clusters.some(isVersionVague))
-    notes.push(
+  }
+  if (clusters.some(isExactVersionUnknown)) {
+    sentences.push(
       `To see which versions run, add the output of this command as a file. It contains secrets: ${printReleaseSecretsCommand}`,
     )
-  if (clusters.some(({ file }) => file.name === ''))
-    notes.push(
+  }
+  // A virtual cluster that runs, but is in no file, has an empty file name.
+  if (clusters.some(({ file }) => file.name === '')) {
+    sentences.push(
       'Of virtual clusters without a file, only versions are known. Check their values before an upgrade.',
     )
-  const fileCounts = formatFileCounts(fleet)
-  if (fileCounts !== null) notes.push(fileCounts)
-  if (fleet.unrelatedFileCount > 0) notes.push(`Files without vCluster: ${fleet.unrelatedFileCount}`)
-  return notes
-}
-
-/** Reports each virtual cluster with its next safe upgrade. The text ends with a newline. */
-export function formatClustersReport(fleet: ComparedFleet, format: (typeof planFormats)[number]): string {
-  if (format === 'json') return `${toLogSafeJson(toFleetJson(fleet), 2)}\n`
-  const faults = fleet.importProblems.flatMap(({ file, ...fault }) => describeRejection(file.name, fault))
-  const upgradableCount = fleet.clusters.filter(({ nextUpgrade }) => nextUpgrade).length
-  const title = `${upgradableCount} of ${fleet.clusters.length} virtual clusters can be upgraded`
-  const generalNotes = listGeneralNotes(fleet)
-  const hasFacts = fleet.clusters.some((cluster) => describeRunningState(cluster) !== null)
-  const titles = hasFacts ? [...columnTitles, 'Running'] : columnTitles
-  const rows = fleet.clusters.map((cluster) => [
-    ...formatCells(cluster),
-    ...(hasFacts ? [describeRunningState(cluster) ?? emptyCell] : []),
-  ])
-  const sharedVersionNotes = listSharedVersionNotes(fleet)
-  const notes = mergeClusterNotes(
-    fleet.clusters.map((cluster) => ({
-      label: cluster.uniqueLabel,
-      texts: [
-        ...(format === 'text' ? cluster.blockers.map(({ text }) => text) : []),
-        // These are the notes about upgrades after the next one.
-        ...cluster.laterUpgradeNotes,
-        ...(cluster.versionFromComment
-          ? [
-              `${describeHeaderVersion(cluster.versionFromComment)} Set the running version with --from-chart.`,
-            ]
-          : []),
-        ...cluster.installerReport.uncheckedFields.map(
-          (field) => `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
-        ),
-        ...[describeUncertainInstallation(cluster) ?? []].flat(),
-        ...(sharedVersionNotes.get(cluster) ?? []),
-      ],
-    })),
-  )
-  if (format === 'markdown')
-    return toLogSafeText(
-      [
-        `### ${title}`,
-        [
-          formatMarkdownTableRow(titles),
-          `|${' --- |'.repeat(titles.length)}`,
-          ...rows.map(formatMarkdownTableRow),
-        ].join('\n'),
-        ...(notes.length > 0 ? [notes.map((note) => `- ${escapeMarkdownText(note)}`).join('\n')] : []),
-        ...(faults.length > 0 ? [faults.map((fault) => `- ${escapeMarkdownText(fault)}`).join('\n')] : []),
-        ...generalNotes,
-      ]
-        .join('\n\n')
-        .concat('\n'),
-    )
-  const parts = [
-    formatColumns([titles, ...rows]).trimEnd(),
-    notes.map(toPrintableLine).join('\n'),
-    faults.map(toPrintableLine).join('\n'),
-  ]
-  return toLogSafeText(
-    [title, ...parts.filter((part) => part !== ''), ...generalNotes].join('\n\n').concat('\n'),
-  )
-}
-
-/**
- * Clusters may take their chart version from the same line of a file, so upgrading one upgrades all. Gives
- * the first upgradable cluster of each such group a note that lists the others.
- */
-function listSharedVersionNotes({
-  clusters,
-}: ClustersAssessment): ReadonlyMap<AssessedCluster, readonly string[]> {
-  const notes = new Map<AssessedCluster, readonly string[]>()
-  for (const group of new Set(groupBySharedVersion(clusters).values())) {
-    const first = group.find(({ nextUpgrade }) => nextUpgrade)
-    const others = group.filter((member) => member !== first).map(({ uniqueLabel }) => uniqueLabel)
-    if (first) notes.set(first, [`The line with its version is also that of ${others.join(', ')}.`])
   }
-  return notes
+  const fileCounts = formatFileCounts(assessment)
+  if (fileCounts !== null) sentences.push(fileCounts)
+  if (unrelatedFileCount > 0) sentences.push(`Files without vCluster: ${unrelatedFileCount}`)
+  return sentences
 }
 
-/**
- * Limits `sharesVersionWith`: if each cluster listed all others of its group, the report would grow
- * quadratically.
- */
-const maxSharedNames = 20
-
-function toSharingJson(cluster: AssessedCluster, group: readonly AssessedCluster[] = []): object {
-  const otherMembers = group.slice(0, maxSharedNames + 1).filter((member) => member !== cluster)
-  return otherMembers.length === 0
-    ? {}
-    : {
-        sharesVersionWith: otherMembers.slice(0, maxSharedNames).map(({ name }) => name),
-        sharesVersionCount: group.length - 1,
-      }
-}
-
-function toFleetJson({
-  clusters,
-  importProblems,
-  unrelatedFileCount,
-  fileOutcomes,
-  unrelatedGapCount,
-}: ComparedFleet): object {
-  const groups = groupBySharedVersion(clusters)
-  return {
-    clusters: clusters.map((cluster) => ({
-      ...toClusterJson(cluster),
-      ...toSharingJson(cluster, groups.get(cluster)),
-    })),
-    unreadable: importProblems.map(({ file, line, message, hidesNoCluster }) => ({
-      file: file.name,
-      line,
-      message,
-      ...(hidesNoCluster && { isInstalled: false }),
-    })),
-    others: unrelatedFileCount,
-    files: fileOutcomes.map(({ file, ...outcome }) => ({ file: file.name, ...outcome })),
-    otherGaps: unrelatedGapCount,
-  }
-}
-
-/**
- * Lists the published fields one by one, so that renaming an internal field cannot change the output, and no
- * internal field with secrets can reach it.
- */
-function toClusterJson(cluster: AssessedCluster): object {
-  const { nextUpgrade, runningHealth, driftDescription } = cluster
-  const hasRunningState = runningHealth !== null || driftDescription !== null
-  return {
-    state: cluster.upgradeState,
-    name: cluster.name,
-    label: cluster.uniqueLabel,
-    isInstalled: cluster.isInstallerFound,
-    namespace: cluster.namespace,
-    release: cluster.releaseIdInFile,
-    tool: cluster.installerTool,
-    version: cluster.version,
-    headerVersion: cluster.versionFromComment,
-    support: cluster.support,
-    ahead: cluster.laterUpgradeNotes,
-    needsDecision: cluster.needsDecision,
-    ...toSettingsJson(cluster),
-    notChecked: formatInstallerJson(cluster.installerReport).notChecked,
-    file: cluster.file.name || null,
-    running: hasRunningState ? describeRunningState(cluster) : undefined,
-    blockers: cluster.blockers.map(({ title, text, needsDecision }) => ({ title, text, needsDecision })),
-    next: nextUpgrade && {
-      kind: nextUpgrade.kind,
-      version: nextUpgrade.version,
-      fixes: nextUpgrade.fixCount,
-      later: nextUpgrade.laterUpgradeCount,
-    },
-  }
+/** The files have a range or no version, and the host facts do not tell which one runs. */
+function isExactVersionUnknown(cluster: AssessedCluster): boolean {
+  return !threePartVersionPattern.test(cluster.version ?? '') && !hasRunningState(cluster)
 }

@@ -1,4 +1,4 @@
-import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
+import type { ChangedValueRow, ChangeEffect } from '../../core/cluster/changes/index.ts'
 import type { SupportStatus } from '../../core/index.ts'
 import type { PlanStep } from '../../core/operate/plan/plan.ts'
 import { addInstallerEffects, type InstallerReport } from '../../repositories/index.ts'
@@ -7,70 +7,46 @@ import type { ChangeDetails } from './change.ts'
 
 // The JSON output of `plan`. Its field names are published, so they must not change.
 
-/** The type that the library publishes, plus the fields that only the command line prints. */
-export interface PlanJson extends Omit<Api.Plan, 'ok'> {
-  readonly name: string
-  readonly support: SupportStatus | null
-  readonly hangsOnHost: boolean
-  readonly plan: readonly (Api.Plan['plan'][number] & Required<Pick<PlanStep, 'edits'>>)[]
+type PublishedStep = Api.Plan['plan'][number]
+
+/** A step as the library publishes it, plus the edits of files that it asks for. */
+interface StepJson extends PublishedStep {
+  readonly edits: NonNullable<PlanStep['edits']>
 }
 
-/** Keeps the fields of an effect that the JSON has. */
-export const toEffectJson = ({ name, severity, remedySteps }: ChangeEffect): Api.Plan['effects'][number] => ({
-  effect: name,
-  severity,
-  steps: remedySteps,
-})
+/** The type that the library publishes, plus the fields that only the command line prints. */
+export interface PlanJson extends Omit<Api.Plan, 'ok'> {
+  /** The name of the release. */
+  readonly name: string
+  /** How long the new chart version gets fixes; null if its dates are unknown. */
+  readonly support: SupportStatus | null
+  /** Whether the plan depends on the Kubernetes version of the host cluster. */
+  readonly hangsOnHost: boolean
+  readonly plan: readonly StepJson[]
+}
 
-/** Converts the comparison of the installers: the fields that changed, and those that are not checked. */
-export const formatInstallerJson = ({
-  changes,
-  uncheckedFields,
-}: InstallerReport): Pick<Api.Plan, 'installerChanges' | 'notChecked'> => ({
-  installerChanges: changes.map(({ explanation, effect, ...change }) => ({
-    ...change,
-    effect: effect?.name ?? null,
-    says: explanation,
-  })),
-  notChecked: uncheckedFields.map(({ explanation: _explanation, ...field }) => field),
-})
-
-export function toPlanJson(change: ChangeDetails): PlanJson {
-  const {
-    name,
-    from,
-    to,
-    effects,
-    rows,
-    plan,
-    newChartSupport,
-    missing,
-    assumed,
-    warnings,
-    versionsFromComments,
-    installer,
-  } = change
+/** Converts the plan for a change that keeps the release's name and namespace. */
+export function toPlanJson(details: ChangeDetails): PlanJson {
+  const { plan, versionsFromComments, installer: installerReport } = details
+  const hasVersionsFromComments = Object.keys(versionsFromComments).length > 0
   return {
-    name,
-    from: from.catalog.chartVersion,
-    to: to.catalog.chartVersion,
-    ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
-    support: newChartSupport,
-    missing,
-    assumed,
+    name: details.name,
+    from: details.from.catalog.chartVersion,
+    to: details.to.catalog.chartVersion,
+    ...(hasVersionsFromComments && { headerVersions: versionsFromComments }),
+    support: details.newChartSupport,
+    // These two list the values that a file only refers to, and the facts that we had to assume about the
+    // release.
+    missing: details.missing,
+    assumed: details.assumed,
+    // This lists changes of the name or namespace. A plan with any is converted by `toReplacementJson`
+    // instead.
     identity: [],
-    warnings,
-    isUnknown: installer.changes.some(({ isUnknown }) => isUnknown),
-    ...formatInstallerJson(installer),
-    effects: addInstallerEffects(effects, installer).map(toEffectJson),
-    changes: rows.map((row) => ({
-      group: row.group,
-      path: row.path,
-      before: row.before,
-      after: row.after,
-      // A row has the explanation of its worst effect, which may be empty, and those of `more` effects.
-      says: [row.explanation, ...row.furtherExplanations].filter((words) => words !== ''),
-    })),
+    warnings: details.warnings,
+    isUnknown: installerReport.changes.some((fieldChange) => fieldChange.isUnknown),
+    ...formatInstallerJson(installerReport),
+    effects: addInstallerEffects(details.effects, installerReport).map(toEffectJson),
+    changes: details.rows.map(toChangedValueJson),
     hangsOnHost: plan.dependsOnHostVersion,
     conditions: plan.newHostChecks.map(({ id, requiredObject, title, command }) => ({
       id,
@@ -78,12 +54,38 @@ export function toPlanJson(change: ChangeDetails): PlanJson {
       title,
       command,
     })),
-    plan: plan.steps.map(({ id, title, blocks, edits = [], isOptional }) => ({
-      id,
-      title,
-      ...(isOptional && { optional: true }),
-      commands: blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])),
-      edits,
-    })),
+    plan: plan.steps.map(toStepJson),
   }
+}
+
+export function toEffectJson({ name, severity, remedySteps }: ChangeEffect): Api.Plan['effects'][number] {
+  return { effect: name, severity, steps: remedySteps }
+}
+
+/** Converts the comparison of the installers: the fields that changed, and those that are not checked. */
+export function formatInstallerJson({
+  changes,
+  uncheckedFields,
+}: InstallerReport): Pick<Api.Plan, 'installerChanges' | 'notChecked'> {
+  return {
+    installerChanges: changes.map(({ explanation, effect, ...otherFields }) => ({
+      ...otherFields,
+      effect: effect?.name ?? null,
+      says: explanation,
+    })),
+    notChecked: uncheckedFields.map(({ explanation: _explanation, ...otherFields }) => otherFields),
+  }
+}
+
+function toChangedValueJson(row: ChangedValueRow): Api.Plan['changes'][number] {
+  // The first explanation is that of the worst effect, and may be empty.
+  const explanations = [row.explanation, ...row.furtherExplanations].filter(
+    (explanation) => explanation !== '',
+  )
+  return { group: row.group, path: row.path, before: row.before, after: row.after, says: explanations }
+}
+
+function toStepJson({ id, title, blocks, edits = [], isOptional }: PlanStep): StepJson {
+  const commands = blocks.filter((block) => block.kind === 'command').map((block) => block.text)
+  return { id, title, ...(isOptional && { optional: true }), commands, edits }
 }

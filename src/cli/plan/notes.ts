@@ -1,7 +1,7 @@
 import { groupItems } from '../../core/index.ts'
 
 /** Sentences about one virtual cluster. */
-interface ClusterNotes {
+interface ClusterSentences {
   readonly label: string
   readonly texts: readonly string[]
 }
@@ -10,9 +10,12 @@ interface ClusterNotes {
  * Lists each sentence once, after the labels of all virtual clusters that it applies to: "shop, blog: The
  * control plane restarts."
  */
-export function mergeClusterNotes(clusters: readonly ClusterNotes[]): readonly string[] {
-  const notes = clusters.flatMap(({ label, texts }) => [...new Set(texts)].map((text) => ({ label, text })))
-  return [...groupItems(notes, ({ text }) => text)].map(
-    ([text, sameNotes]) => `${sameNotes.map(({ label }) => label).join(', ')}: ${text}`,
+export function mergeClusterNotes(clusters: readonly ClusterSentences[]): readonly string[] {
+  const labelledSentences = clusters.flatMap((cluster) =>
+    [...new Set(cluster.texts)].map((sentence) => ({ label: cluster.label, sentence })),
+  )
+  const groupsBySentence = groupItems(labelledSentences, ({ sentence }) => sentence)
+  return [...groupsBySentence].map(
+    ([sentence, group]) => `${group.map(({ label }) => label).join(', ')}: ${sentence}`,
   )
 }

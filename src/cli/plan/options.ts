@@ -79,7 +79,7 @@ export const planOptions = {
 
 export type PlanOptions = OptionValues<typeof planOptions>
 
-/** The options that describe one change. Files may also be texts. */
+/** The options that describe one change. In place of a path, a program may pass a file in memory. */
 export type ChangeInput = OptionsWithInlineFiles<
   Omit<PlanOptions, 'values' | 'onlyValues'>,
   'from' | 'to' | 'cluster'
@@ -87,7 +87,8 @@ export type ChangeInput = OptionsWithInlineFiles<
 
 /**
  * Removes the prefix that `helm list` prints, as in `vcluster-0.30.3`, from the options that name a chart
- * version.
+ * version. It also warns on standard error if `--from-chart` or `--chart` is a patch release that we have not
+ * verified.
  */
 export async function normaliseChartOptions<Options extends ChangeInput>(
   io: ReadingIo,
@@ -103,9 +104,12 @@ export async function normaliseChartOptions<Options extends ChangeInput>(
   return { ...options, ...versions }
 }
 
-/** Accepts `0.36`, `0.36.1` or `v0.36.1`. @throws UsageError if that minor version is not supported */
+/** Matches `0.36`, `0.36.1` or `v0.36.1`. */
+const chartVersionPattern = /^v?(?<minor>\d+\.\d+)(?:\.\d+.*)?$/
+
+/** @throws UsageError if the minor version of the chart is not supported */
 export function checkChartOption(chart: string | undefined): void {
   if (chart === undefined) return
-  const minor = chart.replace(/^v?(\d+\.\d+)(?:\.\d+.*)?$/, '$1')
+  const minor = chart.replace(chartVersionPattern, '$<minor>')
   if (!chartMinorsNewestFirst.includes(minor)) throw new UsageError(describeUnknownChart(chart))
 }

@@ -7,7 +7,7 @@ import { readNamedFiles } from '../read-files.ts'
 import { formatClustersReport } from './clusters-report.ts'
 import { formatRepositoriesReport } from './repositories-report.ts'
 import { planClusters } from '../operations/plan-clusters.ts'
-import { planRepositories, type Repositories } from '../operations/plan-repositories.ts'
+import { planRepositories } from '../operations/plan-repositories.ts'
 import { planChange, writeUpgradeFile } from '../operations/plan.ts'
 import { toLogSafeJson } from '../safe-text.ts'
 import { loadTeamFile } from '../team-file.ts'
@@ -51,85 +51,151 @@ export const planCommand = defineCommand({
   options: planOptions,
   details,
   allowPositionals: true,
-  run: async (options, io, positionals) => {
-    if (options.batch) {
-      await runBatch(io, 'plan')
-      return 0
-    }
-    const listsRunningClusters = options.cluster && !options.from && !options.to && !options.printConfig
-    if (positionals.length > 0 || listsRunningClusters)
-      return printNextUpgrades(positionals, await normaliseChartOptions(io, options), io)
-    const repositories = await readRepositories(io, options)
-    if (!repositories) return printChangePlan(options, io)
-    const { affected, found: difference, isPossible } = await planRepositories(repositories, io)
-    await io.out(limitReport(options, formatRepositoriesReport(options.output, affected, difference)))
-    return isPossible ? 0 : 1
-  },
+  run: runPlanCommand,
 })
 
-/** Shortens a Markdown report to what fits into a comment on a pull request. */
-const limitReport = ({ output }: PlanOptions, report: string): string =>
-  output === 'markdown' ? truncateToCommentLimit(report) : report
-
-async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> {
-  if (options.printConfig) {
-    const team = await loadTeamFile(io, options, options.to?.[0])
-    await printConfig(io, 'plan', await normaliseChartOptions(io, options), team)
+/** Chooses among the forms of the command that `usage` lists. The first one that fits the arguments runs. */
+async function runPlanCommand(
+  options: PlanOptions,
+  io: Io,
+  inputPaths: readonly string[],
+): Promise<ExitCode> {
+  if (options.batch) {
+    await runBatch(io, 'plan')
     return 0
   }
-  const { output, values, onlyValues } = options
-  const version = onlyValues ?? values
-  if (version !== undefined) {
-    const file = await writeUpgradeFile(options, { version, isOnlyValues: onlyValues !== undefined }, io)
-    if (file.ok) await printUnredacted(io, file.text)
-    return file.ok ? 0 : 1
+  if (inputPaths.length > 0 || isAboutRunningClusters(options))
+    return printNextUpgrades(inputPaths, options, io)
+
+  const folders = await findFolderPair(options, io)
+  if (folders) return printFolderComparison(folders, options, io)
+
+  // The remaining forms are about a single change, from one file to another.
+  if (options.printConfig) return printTeamSettings(options, io)
+  // Both of these options take the chart version for which the values are printed.
+  const requestedVersion = options.onlyValues ?? options.values
+  if (requestedVersion !== undefined) return printFileForVersion(requestedVersion, options, io)
+  return printChangePlan(options, io)
+}
+
+/**
+ * `--cluster` lists the running virtual clusters, unless another option asks for a change or for the team's
+ * settings.
+ */
+function isAboutRunningClusters({ cluster, from, to, printConfig: shouldPrintConfig }: PlanOptions): boolean {
+  return Boolean(cluster) && !from && !to && !shouldPrintConfig
+}
+
+/** Lists the virtual clusters in files, folders or the host cluster, each with its next safe upgrade. */
+async function printNextUpgrades(
+  inputPaths: readonly string[],
+  rawOptions: PlanOptions,
+  io: Io,
+): Promise<ExitCode> {
+  const options = await normaliseChartOptions(io, rawOptions)
+  const unexpectedKey = findUnexpectedOption(options, ['fromChart', 'cluster', 'output'])
+  if (unexpectedKey !== undefined) {
+    throw new UsageError(
+      `${toFlag(unexpectedKey)} is about one change: use --from and --to, without other files`,
+    )
   }
+  checkChartOption(options.fromChart)
+  const hostFacts = await openHostFacts(io, options.cluster, inputPaths)
+  // The host facts are null if the files of `--cluster` turn out to describe a virtual cluster instead.
+  const hasNothingToReport = !hostFacts && inputPaths.length === 0
+  if (hasNothingToReport) return 1
+
+  const input = { inputs: inputPaths, fallbackChartVersion: options.fromChart, hostFacts }
+  const { assessment, hasBlockersOrGaps } = await planClusters(input, io)
+  await io.out(truncateIfMarkdown(options, formatClustersReport(assessment, options.output)))
+  return hasBlockersOrGaps ? 1 : 0
+}
+
+interface FolderPair {
+  readonly fromPath: string
+  readonly toPath: string
+}
+
+/**
+ * Returns null unless `--from` and `--to` each name one folder.
+ * @throws UsageError if only one of them does
+ */
+async function findFolderPair({ from = [], to = [] }: PlanOptions, io: Io): Promise<FolderPair | null> {
+  const [fromPath] = from
+  const [toPath] = to
+  if (fromPath === undefined || toPath === undefined || from.length > 1 || to.length > 1) return null
+  const isFromFolder = await isFolder(fromPath, io)
+  const isToFolder = await isFolder(toPath, io)
+  if (isFromFolder !== isToFolder)
+    throw new UsageError('--from and --to take two folders or two files, not one of each')
+  return isFromFolder ? { fromPath, toPath } : null
+}
+
+async function isFolder(path: string, io: Io): Promise<boolean> {
+  // Only a folder gives a list.
+  const filesInFolder = await io.listFilesRecursively?.(path)
+  return Boolean(filesInFolder)
+}
+
+/** Compares two versions of a repository, and lists the virtual clusters that differ. */
+async function printFolderComparison(
+  { fromPath, toPath }: FolderPair,
+  rawOptions: PlanOptions,
+  io: Io,
+): Promise<ExitCode> {
+  const options = await normaliseChartOptions(io, rawOptions)
+  const unexpectedKey = findUnexpectedOption(options, ['from', 'to', 'output', 'chart'])
+  if (unexpectedKey !== undefined) {
+    throw new UsageError(
+      `${toFlag(unexpectedKey)} is about one virtual cluster: use --from and --to with files`,
+    )
+  }
+  checkChartOption(options.chart)
+  const from = { folder: fromPath, files: await readNamedFiles(io, fromPath) }
+  const to = { folder: toPath, files: await readNamedFiles(io, toPath) }
+  const { affectedClusters, difference, isSafeToApply } = await planRepositories(
+    { from, to, chart: options.chart },
+    io,
+  )
+  await io.out(
+    truncateIfMarkdown(options, formatRepositoriesReport(options.output, affectedClusters, difference)),
+  )
+  return isSafeToApply ? 0 : 1
+}
+
+async function printTeamSettings(options: PlanOptions, io: Io): Promise<ExitCode> {
+  const teamFile = await loadTeamFile(io, options, options.to?.[0])
+  await printConfig(io, 'plan', await normaliseChartOptions(io, options), teamFile)
+  return 0
+}
+
+/** Prints the file to deploy for one chart version of the upgrade, including its secrets. */
+async function printFileForVersion(version: string, options: PlanOptions, io: Io): Promise<ExitCode> {
+  const isOnlyValues = options.onlyValues !== undefined
+  const file = await writeUpgradeFile(options, { version, isOnlyValues }, io)
+  if (!file.ok) return 1
+  await printUnredacted(io, file.text)
+  return 0
+}
+
+async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> {
   const result = await planChange(options, io)
   if (!result.ok) return 1
-  await io.out(
-    output === 'json'
-      ? `${toLogSafeJson(result.report, 2)}\n`
-      : limitReport(options, formatPlan(result, output)),
-  )
+  const { output } = options
+  const report = output === 'json' ? `${toLogSafeJson(result.report, 2)}\n` : formatPlan(result, output)
+  await io.out(truncateIfMarkdown(options, report))
   return result.isPossible ? 0 : 1
 }
 
-async function printNextUpgrades(names: readonly string[], options: PlanOptions, io: Io): Promise<ExitCode> {
-  const { fromChart: chart, cluster, output: _, ...otherOptions } = options
-  const [unexpectedOption] = Object.keys(otherOptions)
-  if (unexpectedOption !== undefined)
-    throw new UsageError(
-      `${toFlag(unexpectedOption)} is about one change: use --from and --to, without other files`,
-    )
-  checkChartOption(chart)
-  const facts = await openHostFacts(io, cluster, names)
-  // The facts are not those of a host cluster, and there is nothing else to report on.
-  if (!facts && names.length === 0) return 1
-  const { fleet, isPossible } = await planClusters({ inputs: names, chart, facts }, io)
-  await io.out(limitReport(options, formatClustersReport(fleet, options.output)))
-  return isPossible ? 0 : 1
+/** The options have a key only for what the user has passed, and for `output`, which has a default. */
+function findUnexpectedOption(
+  options: PlanOptions,
+  allowedKeys: readonly (keyof PlanOptions)[],
+): string | undefined {
+  return Object.keys(options).find((key) => !allowedKeys.some((allowedKey) => allowedKey === key))
 }
 
-/** Reads the two versions of a repository if `--from` and `--to` are folders. Otherwise returns null. */
-async function readRepositories(io: Io, options: PlanOptions): Promise<Repositories | null> {
-  const { from = [], to = [] } = options
-  const [old] = from
-  const [next] = to
-  if (old === undefined || next === undefined || from.length > 1 || to.length > 1) return null
-  // `listFilesRecursively` gives a list only for a folder.
-  const folderCount = [await io.listFilesRecursively?.(old), await io.listFilesRecursively?.(next)].filter(
-    Boolean,
-  ).length
-  if (folderCount === 0) return null
-  if (folderCount === 1)
-    throw new UsageError('--from and --to take two folders or two files, not one of each')
-  const { from: _, to: __, output: ___, chart, ...otherOptions } = await normaliseChartOptions(io, options)
-  const [unexpectedOption] = Object.keys(otherOptions)
-  if (unexpectedOption !== undefined)
-    throw new UsageError(
-      `${toFlag(unexpectedOption)} is about one virtual cluster: use --from and --to with files`,
-    )
-  checkChartOption(chart)
-  const read = async (folder: string) => ({ folder, files: await readNamedFiles(io, folder) })
-  return { from: await read(old), to: await read(next), chart }
+/** Shortens a Markdown report to what fits into a comment on a pull request. */
+function truncateIfMarkdown({ output }: PlanOptions, report: string): string {
+  return output === 'markdown' ? truncateToCommentLimit(report) : report
 }

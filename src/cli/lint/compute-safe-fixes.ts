@@ -1,0 +1,93 @@
+import { type DeriveOptions, deriveManifests } from '../../core/derive.ts'
+import {
+  apply,
+  type Fix,
+  type Finding,
+  applyAllSafeFixes,
+  emptyStartingPoint,
+  type LoadedChart,
+} from '../../core/index.ts'
+import type { Config } from '../../core/config.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import { perform } from '../../wizard/actions/perform.ts'
+import { createCliEnvironment } from '../command.ts'
+import { type AcceptanceSources, createTeamCheck, type LintVerdict } from './check-values.ts'
+import type { FailOn } from './options.ts'
+import { createFindingFilter, type ListOptions } from './report-findings.ts'
+import { describeSurroundings } from './surroundings.ts'
+import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
+
+// Applies the safe fixes of `lint --fix` to a configuration in memory. Nothing is printed or saved here.
+
+/** A configuration with its findings, and the inputs that are needed to check it again after a fix. */
+export interface Fixable extends AcceptanceSources {
+  readonly chart: LoadedChart
+  readonly importResult: ImportedRelease
+  readonly verdict: LintVerdict & { readonly config: Config }
+  /** Which of the release's name and namespace the user did not give. */
+  readonly unknown: UnknownRelease
+  readonly failOn: FailOn | undefined
+}
+
+/** The fixed configuration, the findings that were fixed, and those that remain. */
+export type SafeFixesResult = ReturnType<typeof applyAllSafeFixes>
+
+/** Matches a key of a path that is an index in a list, such as `0`. */
+const listIndexPattern = /^\d+$/
+
+/** Applies the safe fixes of the findings that `lint` prints with these options. */
+export function applySafeFixes(inputs: Fixable, options: ListOptions): SafeFixesResult {
+  const { verdict, chart, importResult, failOn } = inputs
+  const deriveOptions = buildFixDeriveOptions(inputs)
+  const isPrinted = createFindingFilter({ verdict, failOn, find: importResult.locateValue }, options)
+  const printedFindingKeys = new Set(verdict.findings.filter(isPrinted).map(getKeyWithoutListIndices))
+  const runRules = (config: Config) => deriveWithoutAssumedNames(config, chart, deriveOptions, inputs.unknown)
+
+  const result = applyAllSafeFixes(verdict.config, runRules, {
+    shouldFix: (finding) => printedFindingKeys.has(getKeyWithoutListIndices(finding)),
+    applyFix: (config, patch) => applyFixLikeWebPage(config, patch, chart),
+  })
+
+  // A finding that is still there at the end must not be listed as fixed.
+  const remainingKeys = new Set(result.findings.map(getExactKey))
+  const resolvedFindings = result.applied.filter((finding) => !remainingKeys.has(getExactKey(finding)))
+  return { ...result, applied: resolvedFindings }
+}
+
+/** Collects what the rules need to know besides the values, such as the team's rules and the other files. */
+export function buildFixDeriveOptions(inputs: Fixable): DeriveOptions {
+  const { importResult } = inputs
+  return {
+    ...createCliEnvironment(),
+    ...describeSurroundings(importResult, inputs),
+    findScalarSpelling: importResult.findSpelling,
+    hasVclusterPlatform: importResult.kind === 'platform',
+    convertedFromDistro: importResult.convertedFromDistro,
+    team: createTeamCheck(importResult, inputs),
+  }
+}
+
+/** Applies a fix with the side effects that it has in the web form, which may update related settings. */
+function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedChart): Config {
+  const charts = {
+    getCatalog: () => chart.catalog,
+    renderManifests: (configToRender: Config) => deriveManifests(configToRender, chart),
+  }
+  // Values from a file are not based on one of the form's ready-made configurations.
+  const configFromFile = { ...config, start: emptyStartingPoint }
+  const configWithSideEffects = perform(configFromFile, { type: 'fix', patch }, charts)
+  // The form also stores the purpose (such as production) that it inferred before the fix, in `cluster`. The
+  // next run of `lint` will infer it from the fixed file instead, so that side effect is left out.
+  const { cluster } = apply(config, patch)
+  return { ...configWithSideEffects, cluster }
+}
+
+/** Identifies a finding by its rule and first path. List indices shift when a fix removes an earlier item. */
+function getKeyWithoutListIndices({ rule, paths }: Finding): string {
+  const [firstPath = []] = paths
+  return JSON.stringify([rule, firstPath.filter((key) => !listIndexPattern.test(key))])
+}
+
+function getExactKey({ rule, paths, message }: Finding): string {
+  return JSON.stringify([rule, paths, message])
+}

@@ -1,0 +1,193 @@
+import { type HostCheck, formatPath, severities, type Severity } from '../../core/index.ts'
+import type { OptionalFactId } from '../../core/config.ts'
+import { fileRules } from '../documented-rules.ts'
+import { toLogSafeText, toPrintableLine } from '../safe-text.ts'
+import { type Coverage, describeCoverage } from './coverage.ts'
+import type { LocatedFinding } from './locate.ts'
+import type { ReportOptions } from './options.ts'
+import {
+  combineReportFindings,
+  createFindingFilter,
+  type ListOptions,
+  type LocatedConfiguration,
+} from './report-findings.ts'
+
+// Formats the findings of `lint` for people: `FILE:LINE:COLUMN severity rule message` for each finding,
+// grouped by severity, and then a summary.
+
+/** The escape codes of terminals for red, yellow and blue. */
+const colourCodesBySeverity: Readonly<Record<Severity, number>> = { error: 31, warning: 33, info: 34 }
+
+/** The option with which the user states each fact about the host cluster. */
+const flagsByHostFact: Readonly<Record<OptionalFactId, string>> = {
+  platform: '--platform',
+  nodes: '--nodes',
+  zones: '--zones',
+  kubeVersion: '--kube-version',
+  licence: '--licence',
+}
+
+/** Matches `file:3:1 error` at the start of a line. */
+const findingStartPattern = /^(?<position>\S.*?:\d+:\d+ )(?<severity>error|warning|info)(?= )/gm
+/** Matches a backslash that continues a shell command on the next line, with the space around it. */
+const lineContinuationPattern = / \\\n\s*/g
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
+/** `coverage` says how much of the folders was checked, and is null if the user named only files. */
+export function formatLintTextReport(
+  configurations: readonly LocatedConfiguration[],
+  options: ReportOptions,
+  coverage: Coverage | null,
+): string {
+  const filterOptions = { ...options, isInFolder: coverage !== null }
+  const filteredConfigurations = configurations.map((configuration) =>
+    keepPrintedFindings(configuration, filterOptions),
+  )
+  const allFindings = combineReportFindings(configurations, coverage)
+  const printedFindings = combineReportFindings(filteredConfigurations, coverage)
+
+  const sections = formatSeveritySections(printedFindings, options)
+  const hostChecks = configurations.flatMap(({ verdict }) => verdict.checks)
+  if (options.verbose && hostChecks.length > 0) sections.push(formatHostChecks(hostChecks))
+
+  const summaryParts = [formatFindingCounts(allFindings, printedFindings)]
+  const uncheckedPartCount = formatUncheckedPartCount(allFindings)
+  if (uncheckedPartCount !== null) summaryParts.push(uncheckedPartCount)
+
+  // The hint has its own line, unless findings are hidden: then it is part of the summary.
+  const hint = formatMissingFlagsHint(configurations)
+  const hiddenCount = allFindings.length - printedFindings.length
+  if (hint !== null && hiddenCount === 0) sections.push(`${hint}\n`)
+  if (hint !== null && hiddenCount > 0) summaryParts.push(hint)
+
+  if (coverage) sections.push(describeMissingInstallers(configurations) + describeCoverage(coverage))
+  sections.push(`${summaryParts.join('; ')}\n`)
+  const text = toLogSafeText(sections.join('\n'))
+  return options.colours ? colourSeverities(text) : text
+}
+
+function keepPrintedFindings(
+  configuration: LocatedConfiguration,
+  options: ListOptions,
+): LocatedConfiguration {
+  const isPrinted = createFindingFilter(configuration, options)
+  const printedFindings = configuration.locatedFindings.filter(({ finding }) => isPrinted(finding))
+  const hiddenFindings = configuration.locatedFindings.filter(({ finding }) => !isPrinted(finding))
+  const licenceFinding = mergeLicenceFindings(hiddenFindings)
+  if (licenceFinding) printedFindings.push(licenceFinding)
+  return { ...configuration, locatedFindings: printedFindings }
+}
+
+/**
+ * If the user has not said whether there is a licence, each setting that needs one has an `info` finding.
+ * This merges them into one, which is always printed, because most such control planes exit without a
+ * licence.
+ */
+function mergeLicenceFindings(locatedFindings: readonly LocatedFinding[]): LocatedFinding | null {
+  const licenceFindings = locatedFindings.filter(
+    ({ finding }) => finding.missingFact === 'licence' && finding.severity === 'info',
+  )
+  const [firstFinding] = licenceFindings
+  if (!firstFinding) return null
+  const settings = licenceFindings.flatMap(({ finding }) => finding.paths.map(formatPath)).join(', ')
+  const message = `Needs a licence from vCluster Platform: ${settings}.`
+  return { ...firstFinding, finding: { ...firstFinding.finding, message } }
+}
+
+function formatSeveritySections(
+  locatedFindings: readonly LocatedFinding[],
+  options: ReportOptions,
+): string[] {
+  const sections: string[] = []
+  for (const severity of severities) {
+    const group = locatedFindings.filter(({ finding }) => finding.severity === severity)
+    if (group.length > 0)
+      sections.push(group.map((locatedFinding) => formatFinding(locatedFinding, options)).join(''))
+  }
+  return sections
+}
+
+function formatFinding({ finding, span, file }: LocatedFinding, { verbose }: ReportOptions): string {
+  const { severity, rule, message, fix, why } = finding
+  const mainLine = `${toPrintableLine(file)}:${span.startLine}:${span.startColumn} ${severity} ${rule} ${toPrintableLine(message)}\n`
+  if (!verbose) return mainLine
+  const fixLine = fix ? `    fix (${fix.kind}): ${toPrintableLine(fix.title)}\n` : ''
+  return `${mainLine}${fixLine}    why: ${toPrintableLine(why)}\n`
+}
+
+/** Lists the commands with which the user can check that the host cluster has what the values need. */
+function formatHostChecks(hostChecks: readonly HostCheck[]): string {
+  const uniqueTexts = new Set(hostChecks.map(formatHostCheck))
+  return `check on the host cluster first\n${[...uniqueTexts].join('')}`
+}
+
+function formatHostCheck({ title, command, help }: HostCheck): string {
+  const oneLineCommand = command.replaceAll(lineContinuationPattern, ' ')
+  const indentedManifest =
+    help?.kind === 'manifest' ? help.text.replaceAll(nonEmptyLineStartPattern, '      ') : ''
+  return `  ${toPrintableLine(oneLineCommand)}\n    ${toPrintableLine(title)}\n` + indentedManifest
+}
+
+/** Names the options, such as `--nodes`, that would turn `info` findings into warnings or remove them. */
+function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[]): string | null {
+  const missingFlags = new Set<string>()
+  for (const { locatedFindings, verdict } of configurations) {
+    for (const { finding } of locatedFindings) {
+      const { missingFact } = finding
+      if (missingFact && verdict.config?.cluster[missingFact] === null)
+        missingFlags.add(flagsByHostFact[missingFact])
+    }
+  }
+  if (missingFlags.size === 0) return null
+  return `add ${[...missingFlags].join(', ')} for more precise findings`
+}
+
+function describeMissingInstallers(configurations: readonly LocatedConfiguration[]): string {
+  let text = ''
+  for (const { name, cluster } of configurations) {
+    if (cluster?.isInstallerFound !== false) continue
+    text += `${toPrintableLine(name)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
+  }
+  return text
+}
+
+/** Returns, for example, `1 error, 0 warnings, 2 info (--all prints them); 1 with a safe fix (--fix)`. */
+function formatFindingCounts(
+  allFindings: readonly LocatedFinding[],
+  printedFindings: readonly LocatedFinding[],
+): string {
+  if (allFindings.length === 0) return 'no findings'
+  const countFindings = (severity: Severity): number =>
+    allFindings.filter(({ finding }) => finding.severity === severity).length
+  const errorsText = formatCountWithNoun(countFindings('error'), 'error', 'errors')
+  const warningsText = formatCountWithNoun(countFindings('warning'), 'warning', 'warnings')
+  const infoCount = countFindings('info')
+  let text = `${errorsText}, ${warningsText}, ${infoCount} info`
+
+  const hiddenCount = allFindings.length - printedFindings.length
+  if (hiddenCount !== 0) {
+    const hiddenText = hiddenCount === infoCount ? 'them' : `${hiddenCount} more`
+    text += ` (--all prints ${hiddenText})`
+  }
+  const safeFixCount = printedFindings.filter(({ finding }) => finding.fix?.kind === 'safe').length
+  return safeFixCount > 0 ? `${text}; ${safeFixCount} with a safe fix (--fix)` : text
+}
+
+/** The summary mentions unchecked parts, so that a run that passes does not look complete if it is not. */
+function formatUncheckedPartCount(allFindings: readonly LocatedFinding[]): string | null {
+  const partCount = allFindings.filter(({ finding }) => finding.rule === fileRules.unchecked.id).length
+  return partCount === 0 ? null : `${formatCountWithNoun(partCount, 'part', 'parts')} not checked`
+}
+
+function formatCountWithNoun(count: number, singular: string, plural: string): string {
+  return `${count} ${count === 1 ? singular : plural}`
+}
+
+/** The text must have no escape codes of its own. */
+function colourSeverities(text: string): string {
+  return text.replaceAll(
+    findingStartPattern,
+    (_, position: string, severity: Severity) =>
+      `${position}\u001b[${colourCodesBySeverity[severity]}m${severity}\u001b[0m`,
+  )
+}

@@ -1,0 +1,240 @@
+import {
+  type ChangedValueRow,
+  type ChangeEffect,
+  listChangeEffects,
+  buildChangeHeadline,
+  namespacePrunedEffect,
+  releaseReplacedEffect,
+  buildChangeRows,
+  type RenderedRelease,
+} from '../../core/cluster/changes/index.ts'
+import { defaultConfig, type Path } from '../../core/index.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import {
+  findNewFindings,
+  type NewWarning,
+  renderReleaseWithExactChart,
+} from '../../core/operate/plan/plan.ts'
+import {
+  addInstallerEffects,
+  type ClusterDifference,
+  findInstallerHeadline,
+  getAppliedValues,
+  isHarmful,
+  listInstallerFieldEffects,
+  describeReplacement,
+  type UnknownReason,
+} from '../../repositories/index.ts'
+import { loadBuiltInChart } from '../built-in-charts.ts'
+import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { describeRemoval } from './removal-title.ts'
+import { formatIdentityChange, adviseKeepingIdentity } from './replacement.ts'
+import { formatWarning } from './report.ts'
+import type { AffectedCluster } from './repositories-report.ts'
+
+// Works out what the change of a repository does to one of its virtual clusters, which may be replaced,
+// added, removed or changed.
+
+interface RenderedChange {
+  readonly before: RenderedRelease
+  readonly after: RenderedRelease
+  /** The paths of values that have errors only after the change. */
+  readonly invalidPaths: readonly Path[]
+  readonly warnings: readonly NewWarning[]
+}
+
+const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
+  'old-state': 'Unknown: the old state cannot be evaluated completely',
+  'new-state': 'Unknown: the new state cannot be evaluated completely',
+  encrypted: 'The effect cannot be determined, because encrypted text changes',
+  inputs: 'Unknown: an input that is not evaluated changes, or its key in a loop',
+  references: 'Unknown: it refers to other values that cannot be read',
+}
+
+/** The fields of a release's identity that name its HelmRelease or Application. */
+const installerObjectFields: ReadonlySet<string> = new Set(['objectName', 'objectNamespace'])
+
+/** `fallbackChartVersion` is assumed if the files have no chart version. */
+export async function assessClusterDifference(
+  difference: ClusterDifference,
+  fallbackChartVersion: string | undefined,
+): Promise<AffectedCluster> {
+  const { before, after, identity: identityChanges } = difference
+  // Another name or namespace makes it another release.
+  if (identityChanges.length > 0) return assessReplacement(difference, fallbackChartVersion)
+  if (!before || !after) return assessAdditionOrRemoval(difference)
+
+  // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
+  const values = getAppliedValues(
+    { ...before, values: before.importedRelease.values },
+    { ...after, values: after.importedRelease.values },
+  )
+  const renderedChange = await renderChange(
+    before.importedRelease,
+    { ...after.importedRelease, values },
+    fallbackChartVersion,
+  )
+  return renderedChange ? assessUpdate(difference, renderedChange) : assessUpdateWithUnknownChart(difference)
+}
+
+async function assessReplacement(
+  difference: ClusterDifference,
+  fallbackChartVersion: string | undefined,
+): Promise<AffectedCluster> {
+  const { state: snapshot, identity: identityChanges } = difference
+  const runningRelease = await renderRunningRelease(snapshot.importedRelease, fallbackChartVersion)
+  // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and may
+  // keep the release running.
+  const isObjectRenamed = identityChanges.some(({ field }) => installerObjectFields.has(field))
+  const isOldReleaseKept = isObjectRenamed && difference.removal?.kind === 'kept'
+  const consequences = isOldReleaseKept
+    ? [`${describeRemoval(difference)}.`]
+    : describeReplacement(snapshot.identity.tool, identityChanges, runningRelease)
+  return {
+    ...createEmptyAssessment(difference),
+    change: 'removed',
+    effects: [releaseReplacedEffect],
+    notes: [
+      ...identityChanges.map(formatIdentityChange),
+      ...consequences,
+      `${adviseKeepingIdentity(identityChanges)} to avoid this.`,
+    ],
+    title: 'Removed: replaced by a new installation',
+  }
+}
+
+function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster {
+  const assessment = createEmptyAssessment(difference)
+  const [unknownTitle] = listUnknownTitles(difference)
+  if (unknownTitle) return { ...assessment, change: 'unknown', title: unknownTitle }
+  if (!difference.after) return { ...assessment, change: 'removed', title: describeRemoval(difference) }
+  const title = difference.state.isInstallerFound
+    ? 'New virtual cluster'
+    : 'New, but we did not find what installs it'
+  return { ...assessment, change: 'added', title }
+}
+
+/** Without the chart, only the fields of the installer can be compared. */
+function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
+  const installerReport = difference.installer
+  const effects = listInstallerFieldEffects(installerReport)
+  // Only a harmful change of the installer matters more than the unknown version.
+  const shouldIgnoreWarnings = true
+  const installerTitle = installerReport.changes.some(isHarmful)
+    ? findInstallerHeadline(installerReport, shouldIgnoreWarnings)
+    : null
+  return {
+    ...createEmptyAssessment(difference),
+    change: getUpdateKind(effects),
+    isUnknown: true,
+    effects,
+    title: installerTitle ?? 'Unknown: its chart version is not known here',
+  }
+}
+
+/** Compares the installer's fields and the rendered objects of a release that keeps its identity. */
+function assessUpdate(
+  difference: ClusterDifference,
+  { before, after, invalidPaths, warnings }: RenderedChange,
+): AffectedCluster {
+  const valueEffects = [...listChangeEffects(before, after, invalidPaths)]
+  if (difference.losesNamespace) valueEffects.unshift(namespacePrunedEffect)
+  const rows = buildChangeRows(before, after, valueEffects)
+  const effects = addInstallerEffects(valueEffects, difference.installer)
+  const title = chooseUpdateTitle(difference, { allEffects: effects, valueEffects, rows })
+
+  const notes = listUnknownTitles(difference).filter((unknownTitle) => unknownTitle !== title)
+  if (difference.state.isInstallerFound === false)
+    notes.push('We did not find what installs it. The effects apply if it runs.')
+  notes.push(...warnings.map(formatWarning))
+
+  const change = getUpdateKind(listInstallerFieldEffects(difference.installer))
+  return { ...createEmptyAssessment(difference), change, effects, rows, notes, title }
+}
+
+function chooseUpdateTitle(
+  difference: ClusterDifference,
+  update: {
+    readonly allEffects: readonly ChangeEffect[]
+    readonly valueEffects: readonly ChangeEffect[]
+    readonly rows: readonly ChangedValueRow[]
+  },
+): string {
+  // If something is unknown, the title says so, unless a harmful effect is certain anyway.
+  const [unknownTitle] = listUnknownTitles(difference)
+  if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
+  const installerTitle = findInstallerHeadline(difference.installer, hasHarmfulEffect(update.valueEffects))
+  return installerTitle ?? buildChangeHeadline(update.rows, update.valueEffects).title
+}
+
+function hasHarmfulEffect(effects: readonly ChangeEffect[]): boolean {
+  return effects.some(({ severity }) => severity === 'error')
+}
+
+/** A changed field of the installer can uninstall the release, although its files are still there. */
+function getUpdateKind(installerEffects: readonly ChangeEffect[]): 'removed' | 'changed' {
+  return installerEffects.some(({ name }) => name === 'release-uninstalled') ? 'removed' : 'changed'
+}
+
+function createEmptyAssessment(difference: ClusterDifference): Omit<AffectedCluster, 'change' | 'title'> {
+  const isUnknown =
+    difference.unknown.length > 0 || difference.installer.changes.some((change) => change.isUnknown)
+  return { ...difference, isUnknown, effects: [], rows: [], notes: [] }
+}
+
+function listUnknownTitles(difference: ClusterDifference): readonly string[] {
+  return difference.unknown.map((reason) => titlesByUnknownReason[reason])
+}
+
+/**
+ * Renders a single release, as a change that changes nothing. Returns null if its chart is not available or
+ * rejects it.
+ */
+async function renderRunningRelease(
+  release: ImportedRelease,
+  fallbackChartVersion: string | undefined,
+): Promise<RenderedRelease | null> {
+  const renderedChange = await renderChange(release, release, fallbackChartVersion)
+  return renderedChange?.before.helmRejections.length === 0 ? renderedChange.before : null
+}
+
+/**
+ * Renders the values before and after the change, each with its chart; null if a chart version is not
+ * available. A side without a version takes that of the other side, else `fallbackChartVersion`, else the
+ * newest that fits the old values.
+ */
+async function renderChange(
+  oldRelease: ImportedRelease,
+  newRelease: ImportedRelease,
+  fallbackChartVersion: string | undefined,
+): Promise<RenderedChange | null> {
+  const oldVersion = getChartVersion(oldRelease)
+  const newVersion = getChartVersion(newRelease)
+  const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
+  const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
+  const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
+  if (!oldChart || !newChart) return null
+
+  const config = {
+    ...defaultConfig,
+    release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
+  }
+  const before = renderReleaseWithExactChart(config, oldChart, oldRelease.values, nodeJsEncodings)
+  const after = renderReleaseWithExactChart(config, newChart, newRelease.values, nodeJsEncodings)
+  const { errors, warnings } = findNewFindings(
+    {
+      config: defaultConfig,
+      runningRelease: before,
+      chart: { ...newChart, runningChart: oldChart },
+      getLintEnvironment: createCliEnvironment,
+    },
+    after,
+  )
+  // The first path of a finding is its most relevant one.
+  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
+  return { before, after, warnings, invalidPaths }
+}
+
+function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {
+  return exactChartVersion ?? declaredChart?.minor
+}
