@@ -44,8 +44,8 @@ const blockScalarHeaderPattern = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
  * Splits `  - name: value # comment` into the indentation with list dashes, the key, the colon and the rest.
  */
 const linePartsPattern =
-  /^(?<prefix>[ \t]*(?:- +)*)(?:(?<key>[^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(?<colon>:[ \t]+|:$))?(?<rest>.*)$/
-const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/
+  /^(?<prefix>[ \t]*(?:- +)*)(?:(?<key>[^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(?<colon>:[ \t]+|:$))?(?<rest>.*)$/s
+const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/s
 
 const doubleQuotes = '“”„‟″"'
 /**

@@ -76,6 +76,7 @@ test.each([
   ['‘host’: ‘a’ # “b”', "'host': 'a' # “b”"],
   ['hosts: [“a”, “b”]', 'hosts: ["a", "b"]'],
   ['– a', '- a'],
+  ['a: “x”\nb: "y\u2028z"', 'a: "x"\nb: "y\u2028z"'],
 ])('replaces typographic characters: %s', (text, expected) => {
   expect(cleanPaste(text, tree).text).toBe(expected)
 })
