@@ -99,6 +99,7 @@ describe('tpl', () => {
     ],
     ['{{ list 1 "a" | toJson }} {{ dict "b" 1 "a" "<" | toJson }}', '[1,"a"] {"a":"\\u003c","b":1}'],
     ['{{ toYaml .Values.map | nindent 2 }}', '\n  a:\n    c: d\n  b: 1'],
+    ['{{ wrapWith -1 "" "ab" }} {{ wrapWith 0 "-" "ab" }}', 'a\nb a-b'],
     ['{{ "a,b" | splitList "," | join "-" }} {{ (split "." "a.b")._1 }}', 'a-b b'],
     ['{{ b64enc "hé" }} {{ b64dec "aMOp" }} {{ sha256sum "a" | trunc 8 }}', 'aMOp hé ca978112'],
     [

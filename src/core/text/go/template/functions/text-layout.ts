@@ -29,11 +29,12 @@ export const caseAndWrapFunctions: GoFunctionTable = {
   abbrevboth: defineGoFunction(['int', 'int', 'string'], ([start, width, text]) =>
     abbreviateBothEnds(text, start, width),
   ),
+  // As in Masterminds/goutils wordutils.go, a width below 1 counts as 1, and an empty line end as `\n`.
   wrap: defineGoFunction(['int', 'string'], ([width, text]) =>
-    wrapText(text, { width, canBreakWords: false }).join('\n'),
+    wrapText(text, { width: Math.max(width, 1), canBreakWords: false }).join('\n'),
   ),
   wrapWith: defineGoFunction(['int', 'string', 'string'], ([width, lineEnd, text]) =>
-    wrapText(text, { width, canBreakWords: true }).join(lineEnd),
+    wrapText(text, { width: Math.max(width, 1), canBreakWords: true }).join(lineEnd || '\n'),
   ),
 }
 
@@ -106,7 +107,7 @@ function findLineBreak(
 ): { lineEnd: number; nextLineStart: number } | null {
   const lastFittingSpace = text.lastIndexOf(' ', width)
   if (lastFittingSpace >= 0) return { lineEnd: lastFittingSpace, nextLineStart: lastFittingSpace + 1 }
-  if (canBreakWords) return width < 0 ? null : { lineEnd: width, nextLineStart: width }
+  if (canBreakWords) return { lineEnd: width, nextLineStart: width }
   const nextSpace = text.indexOf(' ', width)
   return nextSpace < 0 ? null : { lineEnd: nextSpace, nextLineStart: nextSpace + 1 }
 }
