@@ -145,6 +145,7 @@ toleration-invalid:
   - [{scheduling.tolerations: [{key: 1, value: true}]}, {at: scheduling.tolerations.0, fixes: [{safe: true, scheduling.tolerations: [{key: '1', value: 'true'}]}]}]
   - [{scheduling.tolerations: [{value: 1, operator: In, effect: x, tolerationSeconds: 1}]}, {says: 'quotes; operator .*; without a key.*; x is not .*; tolerationS', fixes: []}]
   - [{scheduling.tolerations: [{operator: Exists, value: a}]}, {says: ': Exists takes no value\.', fixes: []}]
+  - [{scheduling.tolerations: [{key: a, value: {b: c}}]}, {at: scheduling.tolerations.0, fixes: []}]
   - [{scheduling.tolerations: [text]}, {says: not a map}]
   - [{scheduling.tolerations: [{key: a, operator: '', effect: PreferNoSchedule}, {operator: Exists, effect: NoExecute, tolerationSeconds: 1}]}]
 toleration-wildcard: [[{scheduling.tolerations: [{value: a}, {key: a, operator: Exists}, {operator: Exists}]}, {at: scheduling.tolerations.2}]]

@@ -125,9 +125,11 @@ function repairByQuoting(context: RuleContext, { path, toleration }: TolerationE
   const quotedToleration = { ...toleration }
   for (const field of unquotedFields) {
     const fieldValue = toleration[field] ?? null
-    // Only the file tells `1.10` from `1.1`. Without it, the fix writes the text that the message shows.
+    const isMapOrList = typeof fieldValue === 'object'
+    if (isMapOrList) return null
+    // Only the file tells `1.10` from `1.1`.
     const spellingInFile = context.findScalarSpelling?.([...path, field], fieldValue)
-    quotedToleration[field] = spellingInFile ?? formatValueForMessage(fieldValue)
+    quotedToleration[field] = spellingInFile ?? String(fieldValue)
   }
   const isValid = listTolerationFaults(quotedToleration).length === 0
   return isValid ? quotedToleration : null
