@@ -154,7 +154,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   {
     file: 'src/wizard/steps/backing-store',
     data: backingStores,
-    keys: ['title', 'description', 'mayFail', 'needs', 'help'],
+    keys: ['title', 'description', 'survivesNodeFailure', 'needs', 'help'],
   },
   { file: 'src/wizard/form', data: distros, keys: ['title', 'description'] },
   { file: 'src/wizard/form', data: intents, keys: ['title', 'description'] },

@@ -12,7 +12,7 @@ import {
   readFileHeader,
   toStoredConfig,
 } from '../../core/index.ts'
-import { withBudget } from '../steps/high-availability/budgets.ts'
+import { withoutBudgetManifest } from '../steps/high-availability/budgets.ts'
 import { editFile } from './perform.ts'
 import { acted, clicked, filled, firstVisit, viewOf } from './wander.fixture.ts'
 import type { Config } from '../../core/config.ts'
@@ -90,7 +90,7 @@ test.each([
 ])('the job of %s returns with deployed etcd', (id, before) => {
   // SQLite has no budgets, so the click writes those of today.
   const { overrides } = clicked(draftOf(id), 'store: deployed-etcd')
-  expect(withBudget(overrides, 'coredns', false)).toEqual(draftOf(before).overrides)
+  expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
 })
 
 test.each([

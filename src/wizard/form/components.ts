@@ -1,12 +1,9 @@
 import { asMap, getAtPath, type Json, type JsonObject, asList, deriveTopology } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import {
-  readAntiAffinityAnswer,
-  defineAntiAffinityQuestion,
-  defineSpreadQuestion,
-} from '../steps/scheduling/anti-affinity.ts'
+import { readAntiAffinityAnswer, defineAntiAffinityQuestion } from '../steps/scheduling/anti-affinity.ts'
 import { getDottedValue } from './conditions.ts'
 import type { QuestionEntry, ConfigCondition, Lens } from './step.ts'
+import { defineSpreadQuestion } from '../steps/scheduling/topology-spread.ts'
 
 // Paths, questions and texts that several wizard steps share for the components that have their own pods: the
 // control plane, etcd and CoreDNS.

@@ -1,6 +1,5 @@
 import { type Finding, listActionableFindings, type Path, storeEnabledPaths } from '../../../core/index.ts'
 import type { FormState } from '../../../wizard/form/step.ts'
-import { namespacesLensName } from '../../../wizard/steps/isolation/network.ts'
 import {
   type FormLocation,
   findFormLocations,
@@ -10,6 +9,7 @@ import {
 } from '../../../wizard/steps/field-index.ts'
 import type { RecentAnswer } from '../state/recent-answers.ts'
 import { isPlaceShown } from '../state/visible-entries.ts'
+import { namespacesLensName } from '../../../wizard/steps/isolation/namespace-rules.ts'
 
 // Maps a finding to the steps and fields of the form in which the user can fix it. A finding names the values
 // that it is about in `paths`, or another part of the config, such as the chart version, in `configField`.

@@ -1,5 +1,5 @@
 import { hasEtcdPods, whenSettingIsTrue } from '../../form/conditions.ts'
-import { toRow, defineField } from '../../form/field.ts'
+import { toRow } from '../../form/field.ts'
 import type { FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { readStoreId } from './stores.ts'
@@ -7,65 +7,81 @@ import { readStoreId } from './stores.ts'
 // The form of the Backing store step: the table of stores, followed by one group of settings for each store.
 // A group is shown only while its store is in use.
 
-const store = 'controlPlane.backingStore'
-const deploy = `${store}.etcd.deploy`
-const embedded = `${store}.etcd.embedded`
-const sqlite = `${store}.database.embedded`
-const database = `${store}.database.external`
-const externalEtcd = `${store}.etcd.external`
+const backingStorePath = 'controlPlane.backingStore'
+const deployedEtcdPath = `${backingStorePath}.etcd.deploy`
+const embeddedEtcdPath = `${backingStorePath}.etcd.embedded`
+const sqlitePath = `${backingStorePath}.database.embedded`
+const externalDatabasePath = `${backingStorePath}.database.external`
+const externalEtcdPath = `${backingStorePath}.etcd.external`
 
 const etcdQuotaHelp = 'The volume needs 2.5 times the size of etcd’s quota.'
 
-const defineFlagsField = (path: string, help: string, example: string): FieldEntry =>
-  defineField(`${path}.extraArgs`, 'Extra flags', help, example)
+const defineFlagsField = (sectionPath: string, texts: { help: string; example: string }): FieldEntry => ({
+  path: `${sectionPath}.extraArgs`,
+  title: 'Extra flags',
+  ...texts,
+})
 
-const etcdServicesFold: FormRow = {
+const etcdServicesSection: FormRow = {
   title: 'Services',
   entries: [
-    defineField(
-      `${deploy}.service.enabled`,
-      'Client Service',
-      'Sends requests only to members that are ready.',
-    ),
-    defineField(
-      `${deploy}.service.annotations`,
-      'Client Service annotations',
-      'For the Service that the control plane connects to.',
-      yamlExamples.annotations,
-    ),
-    defineField(
-      `${deploy}.headlessService.annotations`,
-      'Headless Service annotations',
-      'For the Service that gives each member a DNS name.',
-      yamlExamples.annotations,
-    ),
+    {
+      path: `${deployedEtcdPath}.service.enabled`,
+      title: 'Client Service',
+      help: 'Sends requests only to members that are ready.',
+    },
+    {
+      path: `${deployedEtcdPath}.service.annotations`,
+      title: 'Client Service annotations',
+      help: 'For the Service that the control plane connects to.',
+      example: yamlExamples.annotations,
+    },
+    {
+      path: `${deployedEtcdPath}.headlessService.annotations`,
+      title: 'Headless Service annotations',
+      help: 'For the Service that gives each member a DNS name.',
+      example: yamlExamples.annotations,
+    },
   ],
 }
 
 /** These fields are shown only if they have a value, because they are rarely useful. */
-const unusualSettingsFold: FormRow = {
+const unusualSettingsSection: FormRow = {
   title: 'Unusual settings',
   entries: [
-    defineField(`${deploy}.statefulSet.enabled`, 'etcd StatefulSet', 'The chart creates the etcd pods.'),
-    defineField(
-      `${embedded}.migrateFromDeployedEtcd`,
-      'Migrate from deployed etcd',
-      'Copies the data of the old etcd at the first start.',
-    ),
-    defineField(`${sqlite}.identityProvider`, 'Identity provider', 'A SQLite file needs no login.'),
-    defineField(
-      `${sqlite}.caFile`,
-      'CA file',
-      'A SQLite file has no server to verify.',
-      '/etc/db-tls/ca.crt',
-    ),
-    defineField(
-      `${sqlite}.certFile`,
-      'Client certificate file',
-      'A SQLite file needs no certificate.',
-      '/etc/db-tls/tls.crt',
-    ),
-    defineField(`${sqlite}.keyFile`, 'Client key file', 'A SQLite file needs no key.', '/etc/db-tls/tls.key'),
+    {
+      path: `${deployedEtcdPath}.statefulSet.enabled`,
+      title: 'etcd StatefulSet',
+      help: 'The chart creates the etcd pods.',
+    },
+    {
+      path: `${embeddedEtcdPath}.migrateFromDeployedEtcd`,
+      title: 'Migrate from deployed etcd',
+      help: 'Copies the data of the old etcd at the first start.',
+    },
+    {
+      path: `${sqlitePath}.identityProvider`,
+      title: 'Identity provider',
+      help: 'A SQLite file needs no login.',
+    },
+    {
+      path: `${sqlitePath}.caFile`,
+      title: 'CA file',
+      help: 'A SQLite file has no server to verify.',
+      example: '/etc/db-tls/ca.crt',
+    },
+    {
+      path: `${sqlitePath}.certFile`,
+      title: 'Client certificate file',
+      help: 'A SQLite file needs no certificate.',
+      example: '/etc/db-tls/tls.crt',
+    },
+    {
+      path: `${sqlitePath}.keyFile`,
+      title: 'Client key file',
+      help: 'A SQLite file needs no key.',
+      example: '/etc/db-tls/tls.key',
+    },
   ].map((entry) => ({ ...entry, isHiddenUnlessSet: true })),
 }
 
@@ -80,31 +96,30 @@ export const backingStoreStep: Step = {
         {
           title: 'Data source and flags',
           entries: [
-            defineField(
-              `${sqlite}.dataSource`,
-              'Data source',
-              'With another SQLite file, the cluster starts empty.',
-              'sqlite:///data/state.db?_journal=WAL',
-            ),
-            defineFlagsField(
-              sqlite,
-              'Flags for kine, which lets Kubernetes use SQLite.',
-              yamlExamples.kineArgs,
-            ),
+            {
+              path: `${sqlitePath}.dataSource`,
+              title: 'Data source',
+              help: 'With another SQLite file, the cluster starts empty.',
+              example: 'sqlite:///data/state.db?_journal=WAL',
+            },
+            defineFlagsField(sqlitePath, {
+              help: 'Flags for kine, which lets Kubernetes use SQLite.',
+              example: yamlExamples.kineArgs,
+            }),
           ],
         },
       ],
     },
     {
       title: 'Embedded etcd',
-      when: whenSettingIsTrue(`${embedded}.enabled`),
+      when: whenSettingIsTrue(`${embeddedEtcdPath}.enabled`),
       collapsibleSections: [
         {
           title: 'Flags, snapshots and defragmentation',
           entries: [
-            defineFlagsField(embedded, etcdQuotaHelp, yamlExamples.etcdArgs),
+            defineFlagsField(embeddedEtcdPath, { help: etcdQuotaHelp, example: yamlExamples.etcdArgs }),
             {
-              path: `${embedded}.snapshotCount`,
+              path: `${embeddedEtcdPath}.snapshotCount`,
               title: 'Snapshot count',
               help: 'Lower values use less memory, but write to disk more often.',
               unit: 'writes',
@@ -112,7 +127,7 @@ export const backingStoreStep: Step = {
               format: 'positive',
             },
             {
-              path: `${embedded}.defragTimeout`,
+              path: `${embeddedEtcdPath}.defragTimeout`,
               title: 'Defragmentation timeout',
               help: 'If it takes longer at startup, the control plane exits.',
               example: '5m',
@@ -128,59 +143,64 @@ export const backingStoreStep: Step = {
       collapsibleSections: [
         {
           title: 'Extra flags',
-          entries: [defineFlagsField(`${deploy}.statefulSet`, etcdQuotaHelp, yamlExamples.etcdArgs)],
+          entries: [
+            defineFlagsField(`${deployedEtcdPath}.statefulSet`, {
+              help: etcdQuotaHelp,
+              example: yamlExamples.etcdArgs,
+            }),
+          ],
         },
-        etcdServicesFold,
+        etcdServicesSection,
       ],
     },
     {
       title: 'External etcd',
-      when: whenSettingIsTrue(`${externalEtcd}.enabled`),
+      when: whenSettingIsTrue(`${externalEtcdPath}.enabled`),
       rows: [
-        defineField(
-          `${externalEtcd}.endpoint`,
-          'Endpoint',
-          'One host:port. For several members, use a Service.',
-          'etcd-client.etcd.svc:2379',
-        ),
-        defineField(
-          `${externalEtcd}.tls.caFile`,
-          'CA file',
-          'Path in the container. Mount it from a Secret.',
-          '/etc/etcd-client/ca.crt',
-        ),
-        defineField(
-          `${externalEtcd}.tls.certFile`,
-          'Client certificate',
-          'Identifies the control plane to etcd.',
-          '/etc/etcd-client/tls.crt',
-        ),
-        defineField(
-          `${externalEtcd}.tls.keyFile`,
-          'Client key',
-          'The private key of the client certificate.',
-          '/etc/etcd-client/tls.key',
-        ),
+        {
+          path: `${externalEtcdPath}.endpoint`,
+          title: 'Endpoint',
+          help: 'One host:port. For several members, use a Service.',
+          example: 'etcd-client.etcd.svc:2379',
+        },
+        {
+          path: `${externalEtcdPath}.tls.caFile`,
+          title: 'CA file',
+          help: 'Path in the container. Mount it from a Secret.',
+          example: '/etc/etcd-client/ca.crt',
+        },
+        {
+          path: `${externalEtcdPath}.tls.certFile`,
+          title: 'Client certificate',
+          help: 'Identifies the control plane to etcd.',
+          example: '/etc/etcd-client/tls.crt',
+        },
+        {
+          path: `${externalEtcdPath}.tls.keyFile`,
+          title: 'Client key',
+          help: 'The private key of the client certificate.',
+          example: '/etc/etcd-client/tls.key',
+        },
       ].map(toRow),
     },
     {
       title: 'External database',
-      when: whenSettingIsTrue(`${database}.enabled`),
+      when: whenSettingIsTrue(`${externalDatabasePath}.enabled`),
       rows: [
-        defineField(
-          `${database}.dataSource`,
-          'Connection string',
-          'The password ends up in a Secret and in the pod log.',
-          'postgres://vcluster:CHANGE_ME@postgres.db.svc:5432/my_vcluster?sslmode=verify-full',
-        ),
-        defineField(
-          `${database}.connector`,
-          'Platform connector',
-          'The platform creates the database and its user.',
-          'my-connector',
-        ),
         {
-          path: `${database}.identityProvider`,
+          path: `${externalDatabasePath}.dataSource`,
+          title: 'Connection string',
+          help: 'The password ends up in a Secret and in the pod log.',
+          example: 'postgres://vcluster:CHANGE_ME@postgres.db.svc:5432/my_vcluster?sslmode=verify-full',
+        },
+        {
+          path: `${externalDatabasePath}.connector`,
+          title: 'Platform connector',
+          help: 'The platform creates the database and its user.',
+          example: 'my-connector',
+        },
+        {
+          path: `${externalDatabasePath}.identityProvider`,
           title: 'Identity provider',
           help: 'An IAM role needs no password.',
           options: ['', 'aws'],
@@ -191,38 +211,37 @@ export const backingStoreStep: Step = {
         {
           title: 'TLS',
           entries: [
-            defineField(
-              `${database}.caFile`,
-              'CA file',
-              'PostgreSQL connections then verify the host name.',
-              '/etc/db-tls/ca.crt',
-            ),
-            defineField(
-              `${database}.certFile`,
-              'Client certificate',
-              'Needs the client key too.',
-              '/etc/db-tls/tls.crt',
-            ),
-            defineField(
-              `${database}.keyFile`,
-              'Client key',
-              'Needs the client certificate too.',
-              '/etc/db-tls/tls.key',
-            ),
+            {
+              path: `${externalDatabasePath}.caFile`,
+              title: 'CA file',
+              help: 'PostgreSQL connections then verify the host name.',
+              example: '/etc/db-tls/ca.crt',
+            },
+            {
+              path: `${externalDatabasePath}.certFile`,
+              title: 'Client certificate',
+              help: 'Needs the client key too.',
+              example: '/etc/db-tls/tls.crt',
+            },
+            {
+              path: `${externalDatabasePath}.keyFile`,
+              title: 'Client key',
+              help: 'Needs the client certificate too.',
+              example: '/etc/db-tls/tls.key',
+            },
           ],
         },
         {
           title: 'Extra flags',
           entries: [
-            defineFlagsField(
-              database,
-              'For small databases, limit the connections here.',
-              yamlExamples.kineArgs,
-            ),
+            defineFlagsField(externalDatabasePath, {
+              help: 'For small databases, limit the connections here.',
+              example: yamlExamples.kineArgs,
+            }),
           ],
         },
       ],
     },
-    { title: 'Other settings in your file', collapsibleSections: [unusualSettingsFold] },
+    { title: 'Other settings in your file', collapsibleSections: [unusualSettingsSection] },
   ],
 }

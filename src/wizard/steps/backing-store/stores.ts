@@ -8,13 +8,13 @@ export interface StoreInfo {
   readonly description: string
   /** Whether the API survives a node failure, with three replicas if the store supports them. */
   readonly mayFail: 'yes' | 'no' | 'depends'
-  /** What the user must provide. Unset if the store needs a license. */
+  /** What the user must provide. It is unset if the store needs a licence, which the table shows instead. */
   readonly needs?: string
   /** What to know before choosing it. */
   readonly help: string
-  /** Dotted path of the switch. The chart uses SQLite if all switches are off. */
+  /** The setting that turns the store on. The chart uses SQLite if no store is turned on. */
   readonly enabled: string
-  /** Dotted path of its settings, which are set aside when another store is chosen. */
+  /** The section with all its settings, which is removed when another store is chosen. */
   readonly path: string
   /** Licence that the store needs (August 2026). */
   readonly licence: 'none' | 'free' | 'paid'
@@ -80,6 +80,10 @@ export const backingStores: readonly StoreInfo[] = [
   },
 ]
 
-/** Returns the store that the values switch on. */
-export const readStoreId = (values: JsonObject): Store =>
-  backingStores.findLast(({ enabled }) => getDottedValue(values, enabled) === true)?.id ?? 'sqlite'
+/**
+ * Returns the store that the values turn on. If they turn on several, the last one in the list above wins.
+ */
+export function readStoreId(values: JsonObject): Store {
+  const enabledStore = backingStores.findLast((store) => getDottedValue(values, store.enabled) === true)
+  return enabledStore?.id ?? 'sqlite'
+}

@@ -8,170 +8,208 @@ import {
   type Path,
   type Store,
 } from '../../../core/index.ts'
-import { hasBudgets, withBudget, withoutBudgets } from '../high-availability/budgets.ts'
+import {
+  hasBudgets,
+  withBudgetManifest,
+  withoutBudgetManifest,
+  withoutBudgets,
+} from '../high-availability/budgets.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { readStoreId, backingStores } from './stores.ts'
 import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/preset-values.ts'
 import { buildExternalEtcdParts } from '../start/with-your-own.ts'
 
-// Rewrites the values when the user chooses another backing store. `withBackingStore` is the entry point. A
-// starting point (or preset) is a ready-made configuration, which provides the defaults for the new store.
+// Rewrites the values when the user chooses another backing store. The new store gets the same settings as in
+// the wizard's presets (ready-made configurations).
 
-const controlPlanePath = 'controlPlane.statefulSet'
-const etcdPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const statefulSetPath = 'controlPlane.statefulSet'
+const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const migrationPath = 'controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd'
-const replicasPath = `${controlPlanePath}.highAvailability.replicas`
+const replicasPath = `${statefulSetPath}.highAvailability.replicas`
+const controlPlaneClaimPath = `${statefulSetPath}.persistence.volumeClaim`
+const etcdClaimPath = `${etcdStatefulSetPath}.persistence.volumeClaim`
 
 /** The dotted path of the volume claim that holds the data of each store. An external store has none. */
 export const dataClaimPaths: Readonly<Partial<Record<Store, string>>> = {
-  sqlite: `${controlPlanePath}.persistence.volumeClaim`,
-  'embedded-etcd': `${controlPlanePath}.persistence.volumeClaim`,
-  'deployed-etcd': `${etcdPath}.persistence.volumeClaim`,
-}
-const claimKeys = ['size', 'storageClass', 'retentionPolicy']
-
-/** Checks whether a setting moves with the data to the volume of another store. */
-export const isClaimSetting = (path: Path): boolean =>
-  path.at(-2) === 'volumeClaim' && claimKeys.includes(path.at(-1) ?? '')
-
-/** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
-const withClaimSettings = (
-  values: JsonObject,
-  claimPath: string | undefined,
-  sourceClaim: Json | undefined,
-): JsonObject =>
-  claimPath === undefined
-    ? values
-    : claimKeys.reduce(
-        (result, key) =>
-          withDottedValue(result, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key])),
-        values,
-      )
-
-/**
- * Removes the settings of the old store's claim. If the data moves elsewhere, its `enabled: true` is removed
- * too.
- */
-function withoutClaim(
-  values: JsonObject,
-  oldClaimPath: string | undefined,
-  newClaimPath: string | undefined,
-): JsonObject {
-  const isOldClaimEnabled =
-    oldClaimPath !== newClaimPath && getDottedValue(values, `${oldClaimPath}.enabled`) === true
-  const newValues = isOldClaimEnabled ? withDottedValue(values, `${oldClaimPath}.enabled`, undefined) : values
-  // Copying from an empty claim removes the settings.
-  return withClaimSettings(newValues, oldClaimPath, {})
+  sqlite: controlPlaneClaimPath,
+  'embedded-etcd': controlPlaneClaimPath,
+  'deployed-etcd': etcdClaimPath,
 }
 
-/** Returns the claim settings that a starting point would write. */
-function buildDefaultClaim(hasSeveralReplicas: boolean, presetInput: PresetInput): Json | undefined {
-  if (hasSeveralReplicas) return buildSsdPersistence('10Gi', presetInput)['volumeClaim']
-  return presetInput.storageClass === null || presetInput.hasUsableDefaultStorageClass
-    ? {}
-    : { storageClass: presetInput.storageClass }
-}
+/** The settings of a volume claim that move with the data to the claim of the new store. */
+const movedClaimKeys = ['size', 'storageClass', 'retentionPolicy']
 
-/** The names under which the starting points mount the certificates of an external store. */
-const certificateVolumes: Readonly<Partial<Record<Store, string>>> = {
+/** The presets mount the certificates of an external store under these names. */
+const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
   'external-database': 'db-tls',
   'external-etcd': 'etcd-client',
 }
 
-const withoutCertificates = (values: JsonObject, store: Store): JsonObject =>
-  ['addVolumes', 'addVolumeMounts'].reduce((result, key) => {
-    const path = `${controlPlanePath}.persistence.${key}`
-    const list = getDottedValue(result, path)
-    if (!Array.isArray(list) || !certificateVolumes[store]) return result
-    const otherItems = list.filter((item: Json) => getAtPath(item, ['name']) !== certificateVolumes[store])
-    return withDottedValue(result, path, otherItems.length > 0 ? otherItems : undefined)
-  }, values)
-
-/** Mounts a client certificate, without which the control plane cannot reach an external etcd. */
-function withClientCertificate(values: JsonObject, presetInput: PresetInput): JsonObject {
-  const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
-  return Object.entries(persistence).reduce(
-    (result, [key, newItems]) => {
-      const path = `${controlPlanePath}.persistence.${key}`
-      const list = getDottedValue(result, path)
-      // Set-ups append their volumes, so this order does not depend on which came first.
-      return withDottedValue(result, path, [...newItems, ...asList(list)])
-    },
-    mergeValuesFiles([withoutCertificates(values, 'external-etcd'), { controlPlane: { backingStore } }]),
-  )
+/** What setting up the new store needs to know about the state before the change. */
+interface StoreChange {
+  readonly oldValues: JsonObject
+  readonly oldClaimPath: string | undefined
+  /** The volume claim of the old store, or that of a preset if the old store was external. */
+  readonly dataClaim: Json | undefined
+  readonly presetInput: PresetInput
 }
-
-/** Scales the control plane down to one pod, which has no use for a disruption budget. */
-const withOneReplica = (values: JsonObject): JsonObject =>
-  withDottedValue(withoutBudgets(values), replicasPath, undefined)
-
-/**
- * Adds three etcd members as in the starting point, with a disruption budget if the control plane has one.
- */
-const withEtcdMembers = (values: JsonObject, presetInput: PresetInput): JsonObject =>
-  withBudget(
-    mergeValuesFiles([values, { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }]),
-    'vcluster-etcd',
-    hasBudgets(values),
-  )
-
-/** Lets the etcd members run on the nodes that were chosen for the control plane. */
-const withControlPlaneScheduling = (values: JsonObject): JsonObject =>
-  ['nodeSelector', 'tolerations', 'priorityClassName'].reduce(
-    (result, key) =>
-      withDottedValue(
-        result,
-        `${etcdPath}.scheduling.${key}`,
-        getDottedValue(result, `${controlPlanePath}.scheduling.${key}`),
-      ),
-    values,
-  )
-
-/** Lets the control plane claim a volume for the data again, unless it uses an existing volume. */
-export const withDataVolumeEnabled = (values: JsonObject): JsonObject =>
-  getDottedValue(values, `${controlPlanePath}.persistence.dataVolume`) === undefined &&
-  getDottedValue(values, `${dataClaimPaths.sqlite}.enabled`) === false
-    ? withDottedValue(values, `${dataClaimPaths.sqlite}.enabled`, undefined)
-    : values
 
 /**
  * Switches the values to another store. Size, class and retention move with the data to its new volume, and
  * several replicas get a store that survives a failed node; SQLite gets one replica.
  */
-export function withBackingStore(values: JsonObject, store: Store, presetInput: PresetInput): JsonObject {
-  const oldStore = readStoreId(values)
-  if (oldStore === store) return values
-  const hasSeveralReplicas = Number(getDottedValue(values, replicasPath) ?? 1) > 1
+export function withBackingStore(oldValues: JsonObject, store: Store, presetInput: PresetInput): JsonObject {
+  const oldStore = readStoreId(oldValues)
+  if (oldStore === store) return oldValues
   const oldClaimPath = dataClaimPaths[oldStore]
-  const newClaimPath = dataClaimPaths[store]
-  const claim = oldClaimPath
-    ? getDottedValue(values, oldClaimPath)
-    : buildDefaultClaim(hasSeveralReplicas, presetInput)
+  const dataClaim = oldClaimPath
+    ? getDottedValue(oldValues, oldClaimPath)
+    : buildPresetClaim(oldValues, presetInput)
+  const change = { oldValues, oldClaimPath, dataClaim, presetInput }
+  const values = withoutOtherStores(oldValues, oldStore, store)
+  // SQLite is the default, so it need not be turned on.
+  if (store === 'sqlite') return setUpSqlite(values, change)
 
-  // 1. Remove the settings of all other stores. With a leftover switch for the migration, embedded etcd would
-  //    get an empty etcd to copy from.
-  let newValues = withoutClaim(values, oldClaimPath, newClaimPath)
-  const otherStorePaths = backingStores.filter(({ id }) => id !== store).map(({ path }) => path)
-  for (const path of [migrationPath, ...otherStorePaths])
-    newValues = withDottedValue(newValues, path, undefined)
-  if (oldStore === 'deployed-etcd') {
-    const keepsEtcdBudget = false
-    newValues = withBudget(newValues, 'vcluster-etcd', keepsEtcdBudget)
+  const valuesWithStore = withStoreEnabled(values, store)
+  if (store === 'embedded-etcd') return withControlPlaneClaim(valuesWithStore, dataClaim)
+  if (store === 'deployed-etcd') return setUpDeployedEtcd(valuesWithStore, change)
+  if (store === 'external-etcd') return setUpExternalEtcd(valuesWithStore, presetInput)
+  return valuesWithStore
+}
+
+/** Checks whether a setting moves with the data to the volume of another store. */
+export const isClaimSetting = (path: Path): boolean =>
+  path.at(-2) === 'volumeClaim' && movedClaimKeys.includes(path.at(-1) ?? '')
+
+/** Removes `volumeClaim.enabled: false` from the control plane, unless it uses an existing volume instead. */
+export function withDataVolumeEnabled(values: JsonObject): JsonObject {
+  const enabledPath = `${controlPlaneClaimPath}.enabled`
+  const usesExistingVolume = getDottedValue(values, `${statefulSetPath}.persistence.dataVolume`) !== undefined
+  const isClaimDisabled = getDottedValue(values, enabledPath) === false
+  return isClaimDisabled && !usesExistingVolume ? withDottedValue(values, enabledPath, undefined) : values
+}
+
+function hasSeveralReplicas(values: JsonObject): boolean {
+  return Number(getDottedValue(values, replicasPath) ?? 1) > 1
+}
+
+function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | undefined {
+  if (hasSeveralReplicas(values)) return buildSsdPersistence('10Gi', presetInput)['volumeClaim']
+  const { storageClass, hasUsableDefaultStorageClass } = presetInput
+  return storageClass === null || hasUsableDefaultStorageClass ? {} : { storageClass }
+}
+
+/** Removes the settings of every store but the new one, and what was added elsewhere for the old store. */
+function withoutOtherStores(oldValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+  let values = withoutOldClaim(oldValues, oldStore, newStore)
+  // If the migration stayed on, embedded etcd would get an empty etcd to copy from.
+  values = withDottedValue(values, migrationPath, undefined)
+  for (const store of backingStores) {
+    if (store.id !== newStore) values = withDottedValue(values, store.path, undefined)
   }
-  newValues = withoutCertificates(newValues, oldStore)
+  if (oldStore === 'deployed-etcd') values = withoutBudgetManifest(values, 'vcluster-etcd')
+  return withoutCertificates(values, oldStore)
+}
 
-  // 2. Turn on the new store. SQLite is the default, so its switch is not written.
-  const switchPath = backingStores.find(({ id }) => id === store && id !== 'sqlite')?.enabled
-  if (switchPath) newValues = withDottedValue(newValues, switchPath, true)
-  else if (hasSeveralReplicas) newValues = withOneReplica(newValues)
+/**
+ * Removes the settings of the old store's claim. If the data leaves it, its `enabled: true` is removed too.
+ */
+function withoutOldClaim(oldValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+  const claimPath = dataClaimPaths[oldStore]
+  if (claimPath === undefined) return oldValues
+  const isDataLeaving = claimPath !== dataClaimPaths[newStore]
+  const isClaimEnabled = getDottedValue(oldValues, `${claimPath}.enabled`) === true
+  let values = oldValues
+  if (isDataLeaving && isClaimEnabled) values = withDottedValue(values, `${claimPath}.enabled`, undefined)
+  for (const key of movedClaimKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
+  return values
+}
 
-  // 3. Add what the new store needs.
-  if (store === 'external-etcd') return withClientCertificate(newValues, presetInput)
-  if (store !== 'deployed-etcd')
-    return withClaimSettings(newClaimPath ? withDataVolumeEnabled(newValues) : newValues, newClaimPath, claim)
-  // During a migration to embedded etcd, the old etcd still has its settings.
-  if (isObject(getDottedValue(values, etcdPath)))
-    return oldClaimPath ? withClaimSettings(newValues, oldClaimPath, claim) : newValues
-  if (hasSeveralReplicas) newValues = withEtcdMembers(newValues, presetInput)
-  return withControlPlaneScheduling(withClaimSettings(newValues, newClaimPath, claim))
+/** Removes the volume and the mount for the certificates of an external store. */
+function withoutCertificates(oldValues: JsonObject, store: Store): JsonObject {
+  const volumeName = certificateVolumeNames[store]
+  if (!volumeName) return oldValues
+  let values = oldValues
+  for (const key of ['addVolumes', 'addVolumeMounts']) {
+    const path = `${statefulSetPath}.persistence.${key}`
+    const items = getDottedValue(values, path)
+    if (!Array.isArray(items)) continue
+    const otherItems = items.filter((item: Json) => getAtPath(item, ['name']) !== volumeName)
+    values = withDottedValue(values, path, otherItems.length > 0 ? otherItems : undefined)
+  }
+  return values
+}
+
+function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
+  const store = backingStores.find(({ id }) => id === storeId)
+  return store ? withDottedValue(values, store.enabled, true) : values
+}
+
+/** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
+function setUpSqlite(values: JsonObject, { oldValues, dataClaim }: StoreChange): JsonObject {
+  if (!hasSeveralReplicas(oldValues)) return withControlPlaneClaim(values, dataClaim)
+  const valuesWithOneReplica = withDottedValue(withoutBudgets(values), replicasPath, undefined)
+  return withControlPlaneClaim(valuesWithOneReplica, dataClaim)
+}
+
+function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject {
+  const { oldValues, oldClaimPath, dataClaim, presetInput } = change
+  // During a migration to embedded etcd, the deployed etcd still has its settings. They must not be
+  // overwritten, so the claim settings are put back where they were.
+  const isEtcdAlreadyConfigured = isObject(getDottedValue(oldValues, etcdStatefulSetPath))
+  if (isEtcdAlreadyConfigured)
+    return oldClaimPath ? withClaimSettings(values, oldClaimPath, dataClaim) : values
+
+  const valuesWithMembers = hasSeveralReplicas(oldValues) ? withEtcdMembers(values, presetInput) : values
+  const valuesWithClaim = withClaimSettings(valuesWithMembers, etcdClaimPath, dataClaim)
+  return copySchedulingToEtcd(valuesWithClaim)
+}
+
+/** Adds the preset's settings for an external etcd, and mounts the client certificate that it requires. */
+function setUpExternalEtcd(oldValues: JsonObject, presetInput: PresetInput): JsonObject {
+  const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
+  let values = withoutCertificates(oldValues, 'external-etcd')
+  values = mergeValuesFiles([values, { controlPlane: { backingStore } }])
+  for (const [key, certificateItems] of Object.entries(persistence)) {
+    const path = `${statefulSetPath}.persistence.${key}`
+    const otherItems = asList(getDottedValue(values, path))
+    // Other features append their volumes. Putting ours first gives the same list, whichever was chosen
+    // first.
+    values = withDottedValue(values, path, [...certificateItems, ...otherItems])
+  }
+  return values
+}
+
+function withControlPlaneClaim(values: JsonObject, sourceClaim: Json | undefined): JsonObject {
+  return withClaimSettings(withDataVolumeEnabled(values), controlPlaneClaimPath, sourceClaim)
+}
+
+/** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
+function withClaimSettings(
+  oldValues: JsonObject,
+  claimPath: string,
+  sourceClaim: Json | undefined,
+): JsonObject {
+  let values = oldValues
+  for (const key of movedClaimKeys) {
+    values = withDottedValue(values, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
+  }
+  return values
+}
+
+/** Adds three etcd members as in the preset, with a disruption budget if the values have budgets. */
+function withEtcdMembers(values: JsonObject, presetInput: PresetInput): JsonObject {
+  const etcdValues = { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
+  const valuesWithMembers = mergeValuesFiles([values, etcdValues])
+  return hasBudgets(values) ? withBudgetManifest(valuesWithMembers, 'vcluster-etcd') : valuesWithMembers
+}
+
+/** Lets the etcd members run on the nodes that were chosen for the control plane. */
+function copySchedulingToEtcd(oldValues: JsonObject): JsonObject {
+  let values = oldValues
+  for (const key of ['nodeSelector', 'tolerations', 'priorityClassName']) {
+    const controlPlaneValue = getDottedValue(values, `${statefulSetPath}.scheduling.${key}`)
+    values = withDottedValue(values, `${etcdStatefulSetPath}.scheduling.${key}`, controlPlaneValue)
+  }
+  return values
 }

@@ -1,13 +1,22 @@
-import { isAtLeast, resolveDeploymentMode } from '../../../core/index.ts'
+import { isAtLeast, type JsonObject, resolveDeploymentMode } from '../../../core/index.ts'
 import { readDistroId, distros, buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import type { Config } from '../../../core/config.ts'
 
+// The question for the Kubernetes distribution ("distro" in the chart) of the virtual cluster. Only older
+// charts have k3s and k0s, so this file also checks whether the user may go back to such a chart.
+
 /**
- * Asks for the Kubernetes distribution of the virtual cluster: k8s, k3s or k0s. All are offered, even those
- * that the selected chart lacks.
+ * Why an older chart is ruled out: `downgrade` if the running release is or may be newer, and `no-host` if
+ * the virtual cluster runs as Standalone or in Docker, without a host cluster.
  */
+type OlderChartObstacleId = 'downgrade' | 'no-host'
+
+/** Matches `1.36` in `v1.36.0`. */
+const kubeMinorPattern = /\d+\.\d+/
+
+/** Offers k8s, k3s and k0s, even if the selected chart lacks some of them. */
 export const distributionQuestion: QuestionEntry = {
   questionId: 'distribution',
   paths: distros.map(({ enabledPath }) => enabledPath),
@@ -15,34 +24,36 @@ export const distributionQuestion: QuestionEntry = {
   help: 'Cannot be changed later, except from k3s to Kubernetes.',
   answers: () => distros.map(({ id }) => ({ value: id, title: id })),
   read: ({ view }) => readDistroId(view.effective),
-  applyAnswer: (_, value) =>
+  // An answer turns on the chosen distro, and removes all settings of the other ones.
+  applyAnswer: (_, chosenId) =>
     distros.map(({ id, settingsPath, enabledPath }) =>
-      id === value ? buildSetOrUnsetEdit(enabledPath, true) : buildSetOrUnsetEdit(settingsPath, undefined),
+      id === chosenId ? buildSetOrUnsetEdit(enabledPath, true) : buildSetOrUnsetEdit(settingsPath, undefined),
     ),
 }
 
-/**
- * Returns the reason why the older `chart` cannot be selected, or null if it can. If the running version is
- * unknown, any older chart may be a downgrade.
- */
-export function findOlderChartObstacle(chart: string, config: Config): 'downgrade' | 'no-host' | null {
+/** Returns the reason why an older chart cannot be selected, or null if it can. */
+export function findOlderChartObstacle(chartMinor: string, config: Config): OlderChartObstacleId | null {
   const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
   if (isStandaloneOrDocker) return 'no-host'
-  const { previous: runningRelease } = config.cluster
-  const isDowngrade = runningRelease ? !isAtLeast(chart, runningRelease.chart) : config.release.isUpgrade
-  return isDowngrade ? 'downgrade' : null
+  const runningRelease = config.cluster.previous
+  if (runningRelease) return isAtLeast(chartMinor, runningRelease.chart) ? null : 'downgrade'
+  // In an upgrade from an unknown version, any older chart may be a downgrade.
+  return config.release.isUpgrade ? 'downgrade' : null
+}
+
+/** Returns a text such as `k8s 1.36`. The version is left out if the host cluster decides it. */
+export function describeDistro({ view }: ConfigWithView): string {
+  const distro = readDistroId(view.effective)
+  const kubeMinor = kubeMinorPattern.exec(readKubernetesTag(view.effective, distro))?.[0]
+  return kubeMinor === undefined ? distro : `${distro} ${kubeMinor}`
 }
 
 /**
- * Describes the distribution and Kubernetes version: `k8s 1.36`. The version is left out if the host cluster
- * decides it.
+ * Returns the Kubernetes image tag of a distro, or an empty text. The setting `version` overrides
+ * `image.tag`.
  */
-export function describeDistro({ view: { effective } }: ConfigWithView): string {
-  const distro = readDistroId(effective)
-  const path = `controlPlane.distro.${distro}`
-  const tag =
-    toTextOrFallback(getDottedValue(effective, `${path}.version`), '') ||
-    toTextOrFallback(getDottedValue(effective, `${path}.image.tag`), '')
-  const minorVersion = /\d+\.\d+/.exec(tag)?.[0]
-  return minorVersion === undefined ? distro : `${distro} ${minorVersion}`
+export function readKubernetesTag(values: JsonObject, distro: string): string {
+  const distroPath = `controlPlane.distro.${distro}`
+  const imageTag = toTextOrFallback(getDottedValue(values, `${distroPath}.image.tag`), '')
+  return toTextOrFallback(getDottedValue(values, `${distroPath}.version`), imageTag)
 }

@@ -16,124 +16,147 @@ import { readDistroId, getDottedValue, withDottedValue } from '../../form/condit
 import type { FormState, ConfigCondition, FormRow } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import type { Config } from '../../../core/config.ts'
+import type { Config, Edit } from '../../../core/config.ts'
 
 // The switch "FIPS images". It selects the FIPS-compliant builds of vCluster and its components, and keeps
 // them correct when the chart version or the starting point changes.
 
 const repositoryPath = fipsImagePath.join('.')
 const corednsPath = 'controlPlane.coredns'
-const dnsPodsPath = `${corednsPath}.deployment`
+const dnsEmbeddedPath = `${corednsPath}.embedded`
+const dnsDeploymentPath = `${corednsPath}.deployment`
 
-/**
- * Standalone and Docker (the deployment modes) and private nodes do not share the nodes of a host cluster.
- */
-const hasOwnNodes = (config: Config): boolean =>
-  resolveDeploymentMode(config) !== null || getDottedValue(config.overrides, 'privateNodes.enabled') === true
+const usesFipsImages: ConfigCondition = ({ overrides }) => usesFips(overrides)
 
-/** A chart without a version number, such as the user's own, counts as new enough. */
-const hasFipsTags = ({ chart }: Config): boolean =>
-  (parseMinorNumber(chart) ?? fipsTagsSince) >= fipsTagsSince
-
-/**
- * Checks whether the values choose the images. That is only so for k8s on a host cluster; the install script
- * of Standalone chooses them itself.
- */
-const choosesImages = (config: Config): boolean =>
-  resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
-
-/** Checks whether the image tag of Kubernetes must end in `-fips`. */
-export const needsFipsTag = (config: Config): boolean =>
-  usesFips(config.overrides) && choosesImages(config) && hasFipsTags(config)
-
-/**
- * CoreDNS has no FIPS image, so it is embedded in the control plane instead. That is possible only on shared
- * nodes.
- */
-const shouldEmbedDns = (config: Config): boolean =>
-  !hasOwnNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
-
-/** Writes settings, each a path with its new value. */
-const withSettings = (values: JsonObject, settings: ReturnType<typeof listNonFipsSettings>): JsonObject =>
-  settings
-    .map(({ path, value }) => toSetOrUnsetEdit({ path, after: value }))
-    .reduce(applyEditToValues, values)
-
-const withFipsImages = (values: JsonObject, { config, catalog }: FormState): JsonObject =>
-  choosesImages(config)
-    ? withSettings(
-        values,
-        listMissingFipsSettings(values, catalog.defaults, parseMinorNumber(catalog.minor) ?? 0),
-      )
-    : values
-
-const withUsualImages = (values: JsonObject, { catalog }: FormState): JsonObject =>
-  withSettings(values, listNonFipsSettings(values, catalog.defaults))
-
-function withEmbeddedDns(values: JsonObject, isEmbedded: boolean): JsonObject {
-  const newValues = withDottedValue(values, `${corednsPath}.embedded`, isEmbedded || undefined)
-  return isEmbedded ? withDottedValue(newValues, dnsPodsPath, undefined) : newValues
-}
-
-/**
- * Takes back the settings for CoreDNS pods that a new starting point has written, such as 2 replicas:
- * embedded CoreDNS has no pods. Settings that the user types, or that come from a file, stay.
- */
-function withoutGeneratedDnsPods(values: JsonObject, oldConfig: Config, { start }: Config): JsonObject {
-  const isRegenerated = start !== oldConfig.start && start.presetId !== null
-  const isEmbedded = getDottedValue(values, `${corednsPath}.embedded`) === true
-  return isRegenerated && isEmbedded
-    ? withDottedValue(values, dnsPodsPath, getDottedValue(oldConfig.overrides, dnsPodsPath))
-    : values
-}
-
-const isActive: ConfigCondition = ({ overrides }) => usesFips(overrides)
-
-const fipsQuestion = defineSwitch(
+const fipsSwitch = defineSwitch(
   {
     questionId: 'fips',
     paths: [repositoryPath],
     title: 'FIPS images',
     help: 'Needs a paid licence: vCluster Platform, Scale tier.',
   },
-  isActive,
-  (input, isOn) => {
-    const { config } = input
-    const values = withDottedValue(config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
-    const valuesWithImages = isOn ? withFipsImages(values, input) : withUsualImages(values, input)
-    return diffOverridesToEdits(
-      input,
-      shouldEmbedDns(config) ? withEmbeddedDns(valuesWithImages, isOn) : valuesWithImages,
-    )
-  },
+  usesFipsImages,
+  buildFipsSwitchEdits,
 )
-
-export const fipsSetUp: SetUp = {
-  question: fipsQuestion,
-  ownedPaths: [repositoryPath],
-  // Each chart has its own version of Kubernetes, and older ones name its FIPS image differently.
-  updateAfterChange: (before, after) => {
-    const [oldConfig, newConfig] = [before.config, after.config]
-    if (!usesFips(oldConfig.overrides) || !usesFips(newConfig.overrides)) return newConfig.overrides
-    const keepsImages =
-      oldConfig.chart === newConfig.chart && choosesImages(oldConfig) === choosesImages(newConfig)
-    const values = keepsImages
-      ? newConfig.overrides
-      : withFipsImages(withUsualImages(newConfig.overrides, before), after)
-    return shouldEmbedDns(oldConfig) === shouldEmbedDns(newConfig)
-      ? withoutGeneratedDnsPods(values, oldConfig, newConfig)
-      : withEmbeddedDns(values, shouldEmbedDns(newConfig))
-  },
-}
-
-const hasFipsBuild: ConfigCondition = (config, { effective }) =>
-  readDistroId(effective) === 'k8s' &&
-  resolveDeploymentMode(config) !== 'docker' &&
-  (!hasOwnNodes(config) || hasFipsTags(config))
 
 export const fipsFold: FormRow = {
   title: 'FIPS images',
-  when: (config, view) => isActive(config, view) || hasFipsBuild(config, view),
-  summarise: (config, view) => (isActive(config, view) ? t`on` : t`off`),
-  entries: [fipsQuestion],
+  when: (config, view) => usesFipsImages(config, view) || canOfferFips(config, view.effective),
+  summarise: (config, view) => (usesFipsImages(config, view) ? t`on` : t`off`),
+  entries: [fipsSwitch],
+}
+
+export const fipsSetUp: SetUp = {
+  question: fipsSwitch,
+  ownedPaths: [repositoryPath],
+  updateAfterChange: (before, after) => {
+    const isFipsStillOn = usesFips(before.config.overrides) && usesFips(after.config.overrides)
+    if (!isFipsStillOn) return after.config.overrides
+    return updateDns(updateImages(before, after), before.config, after.config)
+  },
+}
+
+/** Checks whether the image tag of Kubernetes must end in `-fips`. */
+export const needsFipsTag = (config: Config): boolean =>
+  usesFips(config.overrides) && areImagesSetInValues(config) && doesChartUseFipsTags(config)
+
+/**
+ * FIPS is offered for k8s, except in Docker. Without shared nodes, it also takes a chart with `-fips` tags.
+ */
+function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
+  if (readDistroId(effectiveValues) !== 'k8s' || resolveDeploymentMode(config) === 'docker') return false
+  return usesSharedNodes(config) || doesChartUseFipsTags(config)
+}
+
+function usesSharedNodes(config: Config): boolean {
+  const hasHostCluster = resolveDeploymentMode(config) === null
+  return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
+}
+
+/** A chart without a version number, such as the user's own, counts as new enough. */
+function doesChartUseFipsTags({ chart }: Config): boolean {
+  const chartMinor = parseMinorNumber(chart)
+  return chartMinor === null || chartMinor >= fipsTagsSince
+}
+
+/**
+ * The values select the images only for k8s on a host cluster. The install script of Standalone does it
+ * itself.
+ */
+function areImagesSetInValues(config: Config): boolean {
+  return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
+}
+
+/**
+ * CoreDNS has no FIPS image, so it is embedded in the control plane instead. That is possible only on shared
+ * nodes.
+ */
+function shouldEmbedDns(config: Config): boolean {
+  return usesSharedNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
+}
+
+function buildFipsSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  let values = withDottedValue(state.config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
+  values = isOn ? withFipsImages(values, state) : withoutFipsImages(values, state)
+  if (shouldEmbedDns(state.config)) values = isOn ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
+  return diffOverridesToEdits(state, values)
+}
+
+/**
+ * Each chart has its own version of Kubernetes, and older ones name its FIPS image differently. So the images
+ * of the old chart are replaced with those of the new one.
+ */
+function updateImages(before: FormState, after: FormState): JsonObject {
+  const isSameChart = before.config.chart === after.config.chart
+  const isSameImageSource = areImagesSetInValues(before.config) === areImagesSetInValues(after.config)
+  if (isSameChart && isSameImageSource) return after.config.overrides
+  const valuesWithoutOldImages = withoutFipsImages(after.config.overrides, before)
+  return withFipsImages(valuesWithoutOldImages, after)
+}
+
+function updateDns(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+  const shouldEmbed = shouldEmbedDns(newConfig)
+  if (shouldEmbed === shouldEmbedDns(oldConfig)) return undoPresetDnsDeployment(values, oldConfig, newConfig)
+  return shouldEmbed ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
+}
+
+/**
+ * A newly generated starting point writes settings for CoreDNS pods, such as 2 replicas. Embedded CoreDNS has
+ * no pods, so this restores what was there before. Settings that the user types, or that come from a file,
+ * stay.
+ */
+function undoPresetDnsDeployment(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+  // Configs are immutable, so a changed starting point is another object.
+  const hasNewStartingPoint = newConfig.start !== oldConfig.start
+  const isGenerated = newConfig.start.presetId !== null
+  const isDnsEmbedded = getDottedValue(values, dnsEmbeddedPath) === true
+  if (!hasNewStartingPoint || !isGenerated || !isDnsEmbedded) return values
+  return withDottedValue(values, dnsDeploymentPath, getDottedValue(oldConfig.overrides, dnsDeploymentPath))
+}
+
+function withFipsImages(values: JsonObject, { config, catalog }: FormState): JsonObject {
+  if (!areImagesSetInValues(config)) return values
+  const chartMinor = parseMinorNumber(catalog.minor) ?? 0
+  const editsToFips = listMissingFipsSettings(values, catalog.defaults, chartMinor)
+  return applyImageEdits(values, editsToFips)
+}
+
+function withoutFipsImages(values: JsonObject, { catalog }: FormState): JsonObject {
+  const editsThatUndoFips = listNonFipsSettings(values, catalog.defaults)
+  return applyImageEdits(values, editsThatUndoFips)
+}
+
+function applyImageEdits(values: JsonObject, imageEdits: ReturnType<typeof listNonFipsSettings>): JsonObject {
+  const edits = imageEdits.map(({ path, value }) => toSetOrUnsetEdit({ path, after: value }))
+  return edits.reduce(applyEditToValues, values)
+}
+
+/** Embeds CoreDNS in the control plane, and removes the settings for its pods. */
+function withEmbeddedDns(values: JsonObject): JsonObject {
+  const newValues = withDottedValue(values, dnsEmbeddedPath, true)
+  return withDottedValue(newValues, dnsDeploymentPath, undefined)
+}
+
+function withoutEmbeddedDns(values: JsonObject): JsonObject {
+  return withDottedValue(values, dnsEmbeddedPath, undefined)
 }

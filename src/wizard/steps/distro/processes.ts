@@ -1,5 +1,4 @@
 import { allOf, beforeVersion, sinceVersion, isK8sDistroSelected } from '../../form/conditions.ts'
-import { defineField } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
 import type { FieldEntry, FormRow } from '../../form/step.ts'
 import { suggestKubernetesTags } from '../../form/suggest.ts'
@@ -8,91 +7,113 @@ import { yamlExamples } from '../../form/yaml-examples.ts'
 // The form fields for the Kubernetes components that run inside the control plane: API server, controller
 // manager and scheduler.
 
-const k8s = 'controlPlane.distro.k8s'
-const api = `${k8s}.apiServer`
-const manager = `${k8s}.controllerManager`
-const scheduler = `${k8s}.scheduler`
-const virtualScheduler = 'controlPlane.advanced.virtualScheduler.enabled'
+const k8sPath = 'controlPlane.distro.k8s'
+const apiServerPath = `${k8sPath}.apiServer`
+const controllerManagerPath = `${k8sPath}.controllerManager`
+const schedulerPath = `${k8sPath}.scheduler`
+const olderSchedulerSwitchPath = 'controlPlane.advanced.virtualScheduler.enabled'
 
 const virtualSchedulerHelp = 'Replaces the host scheduler. Needs synced host nodes.'
 
 /** The switch, flags and command of each component. */
 export const kubernetesComponentFields: readonly FieldEntry[] = [
   {
-    ...defineField(`${api}.enabled`, 'API server', 'Serves the API. The control plane exits without it.'),
+    path: `${apiServerPath}.enabled`,
+    title: 'API server',
+    help: 'Serves the API. The control plane exits without it.',
     isHiddenUnlessSet: true,
   },
-  defineField(
-    `${api}.extraArgs`,
-    'API server flags',
-    'Your flags override the built-in ones.',
-    yamlExamples.apiServerArgs,
-  ),
-  defineField(
-    `${api}.command`,
-    'API server command',
-    'Replaces all flags. For debugging only.',
-    yamlExamples.command,
-  ),
-  defineField(
-    `${manager}.enabled`,
-    'Controller manager',
-    'Creates the pods of Deployments and other workloads.',
-  ),
-  defineField(
-    `${manager}.extraArgs`,
-    'Controller manager flags',
-    'Appended to the command of kube-controller-manager.',
-    yamlExamples.controllerManagerArgs,
-  ),
-  defineField(
-    `${manager}.command`,
-    'Controller manager command',
-    'Runs in place of kube-controller-manager and its flags.',
-    yamlExamples.controllerManagerCommand,
-  ),
-  defineField(`${scheduler}.enabled`, 'Virtual scheduler', virtualSchedulerHelp),
-  defineField(virtualScheduler, 'Virtual scheduler', virtualSchedulerHelp, undefined, beforeVersion('0.26')),
   {
-    ...defineField(
-      virtualScheduler,
-      'Virtual scheduler (older key)',
-      'Enables the virtual scheduler, like the switch above.',
-    ),
+    path: `${apiServerPath}.extraArgs`,
+    title: 'API server flags',
+    help: 'Your flags override the built-in ones.',
+    example: yamlExamples.apiServerArgs,
+  },
+  {
+    path: `${apiServerPath}.command`,
+    title: 'API server command',
+    help: 'Replaces all flags. For debugging only.',
+    example: yamlExamples.command,
+  },
+  {
+    path: `${controllerManagerPath}.enabled`,
+    title: 'Controller manager',
+    help: 'Creates the pods of Deployments and other workloads.',
+  },
+  {
+    path: `${controllerManagerPath}.extraArgs`,
+    title: 'Controller manager flags',
+    help: 'Appended to the command of kube-controller-manager.',
+    example: yamlExamples.controllerManagerArgs,
+  },
+  {
+    path: `${controllerManagerPath}.command`,
+    title: 'Controller manager command',
+    help: 'Runs in place of kube-controller-manager and its flags.',
+    example: yamlExamples.controllerManagerCommand,
+  },
+  // The virtual scheduler has two switches. The newer one appears in the charts that have its path. From 0.26
+  // on, the older one appears only if the values still set it.
+  { path: `${schedulerPath}.enabled`, title: 'Virtual scheduler', help: virtualSchedulerHelp },
+  {
+    path: olderSchedulerSwitchPath,
+    title: 'Virtual scheduler',
+    help: virtualSchedulerHelp,
+    when: beforeVersion('0.26'),
+  },
+  {
+    path: olderSchedulerSwitchPath,
+    title: 'Virtual scheduler (older key)',
+    help: 'Enables the virtual scheduler, like the switch above.',
     when: sinceVersion('0.26'),
     isHiddenUnlessSet: true,
   },
-  defineField(
-    `${scheduler}.extraArgs`,
-    'Scheduler flags',
-    'Only used with the virtual scheduler.',
-    yamlExamples.schedulerArgs,
-  ),
-  defineField(
-    `${scheduler}.command`,
-    'Scheduler command',
-    'Runs in place of kube-scheduler and its flags.',
-    yamlExamples.schedulerCommand,
-  ),
+  {
+    path: `${schedulerPath}.extraArgs`,
+    title: 'Scheduler flags',
+    help: 'Only used with the virtual scheduler.',
+    example: yamlExamples.schedulerArgs,
+  },
+  {
+    path: `${schedulerPath}.command`,
+    title: 'Scheduler command',
+    help: 'Runs in place of kube-scheduler and its flags.',
+    example: yamlExamples.schedulerCommand,
+  },
 ]
 
-/**
- * Up to chart 0.24, each component has an image of its own. Each line below has the path, the title, the name
- * of the program, and its key in the chart's image table.
- */
-export const kubernetesComponentImageRows: readonly FormRow[] = (
-  [
-    [api, 'API server image', 'kube-apiserver', 'k8sApiServer'],
-    [manager, 'Controller manager image', 'kube-controller-manager', 'k8sControllerManager'],
-    [scheduler, 'Scheduler image', 'kube-scheduler', 'k8sScheduler'],
-  ] as const
-).map(([path, title, name, imageTableKey]) => ({
-  title,
-  when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
-  entries: buildImageFields(path, name, {
-    tag: {
-      help: `Keep ${name} on the version of the others.`,
-      suggestions: suggestKubernetesTags(imageTableKey),
-    },
+/** `imageTableKey` is the key under which the chart lists the image tags of the component. */
+const componentImages = [
+  {
+    path: apiServerPath,
+    title: 'API server image',
+    programName: 'kube-apiserver',
+    imageTableKey: 'k8sApiServer',
+  },
+  {
+    path: controllerManagerPath,
+    title: 'Controller manager image',
+    programName: 'kube-controller-manager',
+    imageTableKey: 'k8sControllerManager',
+  },
+  {
+    path: schedulerPath,
+    title: 'Scheduler image',
+    programName: 'kube-scheduler',
+    imageTableKey: 'k8sScheduler',
+  },
+] as const
+
+/** Up to chart 0.24, each component has an image of its own. */
+export const kubernetesComponentImageRows: readonly FormRow[] = componentImages.map(
+  ({ path, title, programName, imageTableKey }) => ({
+    title,
+    when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
+    entries: buildImageFields(path, programName, {
+      tag: {
+        help: `Keep ${programName} on the version of the others.`,
+        suggestions: suggestKubernetesTags(imageTableKey),
+      },
+    }),
   }),
-}))
+)

@@ -9,9 +9,9 @@ import {
   isK8sDistroSelected,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { distributionQuestion } from './distribution.ts'
+import { distributionQuestion, readKubernetesTag } from './distribution.ts'
 import { fipsFold, needsFipsTag } from './fips.ts'
-import { toRow, defineField } from '../../form/field.ts'
+import { toRow } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
 import { kubernetesComponentFields } from './processes.ts'
 import type { QuestionEntry, FieldEntry, FormRow, Step } from '../../form/step.ts'
@@ -22,12 +22,20 @@ import { yamlExamples } from '../../form/yaml-examples.ts'
 // The form of the Distro step: the Kubernetes distribution, the versions of vCluster and Kubernetes, and the
 // settings of each distribution.
 
-const k8s = 'controlPlane.distro.k8s'
+const k8sPath = 'controlPlane.distro.k8s'
 const endpointPath = 'controlPlane.endpoint'
 
-const extractMinorVersion = (tag: string): string => /^v?(\d+\.\d+)/.exec(tag)?.[1] ?? tag
+const tagPath = `${k8sPath}.image.tag`
 
-const tagPath = `${k8s}.image.tag`
+/** Matches `v1.36` in `v1.36.0`. */
+const kubeMinorPattern = /^v?(?<kubeMinor>\d+\.\d+)/
+const fipsSuffixPattern = /-fips$/
+
+/** The answer "Other", which stands for an image tag that the user has entered. */
+const customTagAnswer = 'own'
+
+const extractKubeMinor = (tag: string): string => kubeMinorPattern.exec(tag)?.groups?.['kubeMinor'] ?? tag
+
 const suggestShippedTags = suggestKubernetesTags('k8s')
 
 /** Offers the Kubernetes minor versions that the chart lists. Any other tag is shown as "Other". */
@@ -37,26 +45,29 @@ const kubernetesMinorQuestion: QuestionEntry = {
   title: 'Kubernetes version',
   help: 'Independent of the host cluster.',
   answers: ({ config, catalog }) => [
-    ...suggestShippedTags(config, catalog).map(({ value }) => ({ value, title: extractMinorVersion(value) })),
-    { value: 'own', title: t`Other`, isUserDefined: true },
+    ...suggestShippedTags(config, catalog).map(({ value }) => ({ value, title: extractKubeMinor(value) })),
+    { value: customTagAnswer, title: t`Other`, isUserDefined: true },
   ],
   read: ({ config, view, catalog }) => {
     const currentTag = toTextOrFallback(getDottedValue(view.effective, tagPath), '')
-    const value = usesFips(config.overrides) ? currentTag.replace(/-fips$/, '') : currentTag
-    return suggestShippedTags(config, catalog).some((suggestion) => suggestion.value === value)
-      ? value
-      : 'own'
+    // The answers are tags without the FIPS suffix.
+    const plainTag = usesFips(config.overrides) ? currentTag.replace(fipsSuffixPattern, '') : currentTag
+    const isShippedTag = suggestShippedTags(config, catalog).some(({ value }) => value === plainTag)
+    return isShippedTag ? plainTag : customTagAnswer
   },
-  applyAnswer: ({ config }, value) =>
-    value === 'own' ? [] : [buildSetOrUnsetEdit(tagPath, needsFipsTag(config) ? toFipsTag(value) : value)],
+  applyAnswer: ({ config }, answer) => {
+    if (answer === customTagAnswer) return []
+    // Not every cluster with FIPS images needs the suffix, because older charts name those images
+    // differently.
+    const tag = needsFipsTag(config) ? toFipsTag(answer) : answer
+    return [buildSetOrUnsetEdit(tagPath, tag)]
+  },
 }
 
-const exactVersionFold: FormRow = {
+const exactVersionSection: FormRow = {
   title: 'Exact Kubernetes version',
   when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
-  summarise: (_, { effective }) =>
-    toTextOrFallback(getDottedValue(effective, `${k8s}.version`), '') ||
-    toTextOrFallback(getDottedValue(effective, tagPath), ''),
+  summarise: (_, { effective }) => readKubernetesTag(effective, 'k8s'),
   entries: [
     {
       path: tagPath,
@@ -69,6 +80,11 @@ const exactVersionFold: FormRow = {
   ],
 }
 
+const suggestApiServerTags = suggestKubernetesTags('k8sApiServer')
+
+/**
+ * One of these rows is shown at a time: for k8s since chart 0.25, for k8s before that, for k3s, or for k0s.
+ */
 const versionRows: readonly FormRow[] = [
   {
     title: 'Kubernetes version',
@@ -76,7 +92,7 @@ const versionRows: readonly FormRow[] = [
     when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
     followUpEntries: [
       {
-        path: `${k8s}.version`,
+        path: `${k8sPath}.version`,
         title: 'Kubernetes version (older key)',
         help: 'Overrides the version above while it is set.',
         example: 'v1.36.0',
@@ -92,12 +108,12 @@ const versionRows: readonly FormRow[] = [
     when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
     entries: [
       {
-        path: `${k8s}.version`,
+        path: `${k8sPath}.version`,
         title: 'Kubernetes version',
         help: 'Empty: follows the host version, including upgrades.',
         example: 'v1.32.1',
         format: 'image-tag',
-        suggestions: suggestKubernetesTags('k8sApiServer'),
+        suggestions: suggestApiServerTags,
       },
     ],
   },
@@ -120,56 +136,58 @@ const versionRows: readonly FormRow[] = [
  * Builds the fields for the variables of a distribution, and for the resources of the init container that
  * copies its binaries.
  */
-const buildEnvironmentFields = (path: string): readonly FieldEntry[] => [
-  defineField(
-    `${path}.env`,
-    'Environment variables',
-    'Passed to all Kubernetes components.',
-    yamlExamples.distroEnv,
-  ),
+const buildEnvAndResourceFields = (path: string): readonly FieldEntry[] => [
   {
-    ...defineField(
-      `${path}.resources`,
-      'Init container resources',
-      'If too low, pods start slowly or not at all.',
-      yamlExamples.distroResources,
-    ),
+    path: `${path}.env`,
+    title: 'Environment variables',
+    help: 'Passed to all Kubernetes components.',
+    example: yamlExamples.distroEnv,
+  },
+  {
+    path: `${path}.resources`,
+    title: 'Init container resources',
+    help: 'If too low, pods start slowly or not at all.',
+    example: yamlExamples.distroResources,
     when: (config) => resolveDeploymentMode(config) === null,
   },
 ]
 
 /** Builds the section with the settings of k3s or k0s, which is shown while that distribution is in use. */
-function buildDistroFold(distro: 'k3s' | 'k0s', extraField: FieldEntry): FormRow {
+function buildDistroSection(distro: 'k3s' | 'k0s', extraField: FieldEntry): FormRow {
   const path = `controlPlane.distro.${distro}`
   return {
     title: `${distro} settings`,
     when: whenSettingIsTrue(`${path}.enabled`),
     entries: [
       ...buildImageFields(path, distro, { registry: { help: 'Empty: Docker Hub.', example: 'docker.io' } }),
-      defineField(
-        `${path}.extraArgs`,
-        'Extra flags',
-        'Your flags override the built-in ones.',
-        yamlExamples[`${distro}Args`],
-      ),
-      defineField(
-        `${path}.command`,
-        'Command',
-        'Replaces all flags. For debugging only.',
-        yamlExamples[`${distro}Command`],
-      ),
-      ...buildEnvironmentFields(path),
-      defineField(
-        `${path}.securityContext`,
-        'Init container security context',
-        'Needed if pods must not run as root.',
-        yamlExamples.containerSecurityContext,
-      ),
+      {
+        path: `${path}.extraArgs`,
+        title: 'Extra flags',
+        help: 'Your flags override the built-in ones.',
+        example: yamlExamples[`${distro}Args`],
+      },
+      {
+        path: `${path}.command`,
+        title: 'Command',
+        help: 'Replaces all flags. For debugging only.',
+        example: yamlExamples[`${distro}Command`],
+      },
+      ...buildEnvAndResourceFields(path),
+      {
+        path: `${path}.securityContext`,
+        title: 'Init container security context',
+        help: 'Needed if pods must not run as root.',
+        example: yamlExamples.containerSecurityContext,
+      },
       extraField,
     ],
   }
 }
 
+/**
+ * A group with a `customComponent` also shows a React component: the list of distributions, the selector for
+ * the chart version, or the button that opens the user's own chart package.
+ */
 export const distroStep: Step = {
   id: 'distro',
   groups: [
@@ -185,14 +203,12 @@ export const distroStep: Step = {
         resolveDeploymentMode(config) === 'standalone' ||
         getDottedValue(view.minimalOverrides, endpointPath) !== undefined,
       rows: [
-        toRow(
-          defineField(
-            endpointPath,
-            'Address of the API',
-            'The host and port that all machines connect to.',
-            'api.example.com:8443',
-          ),
-        ),
+        toRow({
+          path: endpointPath,
+          title: 'Address of the API',
+          help: 'The host and port that all machines connect to.',
+          example: 'api.example.com:8443',
+        }),
       ],
     },
     {
@@ -200,30 +216,24 @@ export const distroStep: Step = {
       isTitleHidden: true,
       customComponent: 'own-chart',
       collapsibleSections: [
-        exactVersionFold,
+        exactVersionSection,
         fipsFold,
         {
           title: 'Kubernetes components',
           when: isK8sDistroSelected,
-          entries: [...kubernetesComponentFields, ...buildEnvironmentFields(k8s)],
+          entries: [...kubernetesComponentFields, ...buildEnvAndResourceFields(k8sPath)],
         },
-        buildDistroFold(
-          'k3s',
-          defineField(
-            'controlPlane.distro.k3s.token',
-            'Server token',
-            'Leave empty: vCluster generates and stores one.',
-          ),
-        ),
-        buildDistroFold(
-          'k0s',
-          defineField(
-            'controlPlane.distro.k0s.config',
-            'k0s configuration',
-            'Replaces the whole configuration, including storage.',
-            yamlExamples.k0sConfig,
-          ),
-        ),
+        buildDistroSection('k3s', {
+          path: 'controlPlane.distro.k3s.token',
+          title: 'Server token',
+          help: 'Leave empty: vCluster generates and stores one.',
+        }),
+        buildDistroSection('k0s', {
+          path: 'controlPlane.distro.k0s.config',
+          title: 'k0s configuration',
+          help: 'Replaces the whole configuration, including storage.',
+          example: yamlExamples.k0sConfig,
+        }),
       ],
     },
   ],

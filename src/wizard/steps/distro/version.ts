@@ -14,122 +14,168 @@ import { readDistroId, distros } from '../../form/conditions.ts'
 import { distributionQuestion } from './distribution.ts'
 import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
 import { regenerateStartingPoint } from '../start/follow.ts'
-import type { Question } from '../../actions/question-input.ts'
+import type { LoadedCharts, Question } from '../../actions/question-input.ts'
 import { listEarlierAnswers, rewriteSavedValues } from '../../actions/aside.ts'
-import type { Config } from '../../../core/config.ts'
+import type { Config, Edit } from '../../../core/config.ts'
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
+import type { FormState } from '../../form/step.ts'
 
 // The question that changes the chart version or the distribution, and migrates the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`.
-//
-// `config.cluster.previous` is the release that is running now, or null for a new virtual cluster.
 
-const formatAnswer = (distro: string, chart: string): string => `${distro}@${chart}`
+/** A parsed answer. */
+interface DistroAndChart {
+  readonly distro: string
+  readonly chart: string
+}
+
+interface CatalogChange {
+  readonly sourceCatalog: Catalog
+  readonly targetCatalog: Catalog
+}
+
+/** Saved drafts contain this ID. */
+const questionId = 'version'
+
+/**
+ * Matches the settings that define the kind of cluster, such as `privateNodes.enabled`. They are kept even if
+ * an older chart lacks them, so that the user sees an error.
+ */
+const clusterKindPathPattern =
+  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
+
+export const versionQuestion: Question = {
+  id: questionId,
+  read: ({ config }) => formatAnswer({ distro: readDistroId(config.overrides), chart: config.chart }),
+  listRequiredCharts,
+  applyAnswer: (state, answer, charts) => {
+    const target = parseAnswer(answer)
+    const edits = [
+      ...buildDistroEdits(state, target.distro),
+      ...dropUnsupportedAccess(state, target.chart, charts),
+    ]
+    const editedConfig = apply(state.config, { edits })
+    const newConfig = regenerateStartingPoint(editedConfig, { chart: target.chart })
+    if (target.chart === state.config.chart) return newConfig
+
+    const catalogs = { sourceCatalog: state.catalog, targetCatalog: charts.getCatalog(target.chart) }
+    const isBackToOlderChart = isNewCluster(state.config) && !isAtLeast(target.chart, state.config.chart)
+    let overrides = migrateOverrides(newConfig.overrides, state.config, catalogs)
+    if (isBackToOlderChart) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
+    return migrateSavedAnswers(apply(newConfig, { overrides }), catalogs)
+  },
+}
+
+/** Returns the answer for another chart with the same distribution. */
+export const toChartVersionAnswer = ({ overrides }: Config, chart: string): string =>
+  formatAnswer({ distro: readDistroId(overrides), chart })
+
+/**
+ * Returns the answer for another distribution. For example, choosing k3s on chart 0.37 gives `k3s@0.32`,
+ * because later charts lack k3s. Choosing k8s again then gives `k8s@0.37`.
+ */
+export function toDistroVersionAnswer(config: Config, distro: string): string {
+  const wantedChart = findChartToRestore(config, distro) ?? config.chart
+  const lastChart = findLastSupportingChart(distro)
+  const isSupported = lastChart === undefined || isAtLeast(lastChart, wantedChart)
+  return formatAnswer({ distro, chart: isSupported ? wantedChart : lastChart })
+}
+
+/**
+ * If choosing the current distribution has forced an older chart, returns the chart that was used before:
+ * with `newDistro` if that was ever chosen, or else with k8s, which every chart supports.
+ */
+function findChartToRestore(config: Config, newDistro: string): string | undefined {
+  const currentDistro = readDistroId(config.overrides)
+  // The current distribution can only have forced the chart if this is the last one that supports it.
+  if (config.chart !== findLastSupportingChart(currentDistro)) return undefined
+  const savedAnswers = parseSavedAnswers(config)
+  const [newestAnswer] = savedAnswers
+  const wasChartForced = newestAnswer !== undefined && newestAnswer.distro !== currentDistro
+  if (!wasChartForced) return undefined
+  const findSavedChart = (distro: string) => savedAnswers.find((answer) => answer.distro === distro)?.chart
+  return findSavedChart(newDistro) ?? findSavedChart('k8s')
+}
+
+function findLastSupportingChart(distro: string): string | undefined {
+  return distros.find(({ id }) => id === distro)?.lastChartMinor
+}
+
+function formatAnswer({ distro, chart }: DistroAndChart): string {
+  return `${distro}@${chart}`
+}
 
 /**
  * Splits an answer such as `k3s@0.32` at the first `@`, because the ID of a user's chart package contains one
  * too.
  */
-function parseAnswer(answer: string): { readonly distro: string; readonly chart: string } {
-  const [distro = '', ...chart] = answer.split('@')
-  return { distro, chart: chart.join('@') }
+function parseAnswer(answer: string): DistroAndChart {
+  const [distro = '', ...chartParts] = answer.split('@')
+  return { distro, chart: chartParts.join('@') }
+}
+
+/** Lists the answers that the user gave before the current one, the newest first. */
+function parseSavedAnswers(config: Config): readonly DistroAndChart[] {
+  return listEarlierAnswers(config, questionId).map(({ answer }) => parseAnswer(answer))
 }
 
 /**
- * Settings that define the kind of cluster. They are kept even if an older chart lacks them, so that the user
- * sees an error.
+ * Lists the charts to load before an answer is applied: the current one, the new one and those of saved
+ * answers.
  */
-const clusterKindSettings =
-  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
+function listRequiredCharts(config: Config, answer: string): readonly string[] {
+  const savedCharts = parseSavedAnswers(config).map(({ chart }) => chart)
+  return [...new Set([config.chart, parseAnswer(answer).chart, ...savedCharts])]
+}
 
-/** Removes the settings that an older chart does not have yet. */
-const withoutNewerSettings = (values: JsonObject, oldCatalog: Catalog, newCatalog: Catalog): JsonObject =>
+/** Checks that the config describes no change to a release that is already running. */
+function isNewCluster(config: Config): boolean {
+  return config.cluster.previous === null
+}
+
+function buildDistroEdits(state: FormState, distro: string): readonly Edit[] {
+  const isSameDistro = distro === readDistroId(state.config.overrides)
+  return isSameDistro ? [] : distributionQuestion.applyAnswer(state, distro)
+}
+
+/**
+ * Returns the edits that remove the access method (such as an Ingress) of a new cluster with its address, if
+ * the target chart lacks that method. Otherwise, the kubeconfig would point to nothing.
+ */
+function dropUnsupportedAccess(
+  { config, view }: FormState,
+  targetChart: string,
+  charts: LoadedCharts,
+): readonly Edit[] {
+  const accessMethod = findAccessMethod(view.effective)
+  if (!isNewCluster(config) || !accessMethod) return []
+  const enablingPath = accessMethod.enabledBy.path.split('.')
+  const isSupported = findChartSetting(charts.getCatalog(targetChart), enablingPath) !== null
+  return isSupported ? [] : buildAccessMethodEdits(view, internalOnlyAccessAnswer)
+}
+
+function migrateOverrides(overrides: JsonObject, oldConfig: Config, catalogs: CatalogChange): JsonObject {
+  // Regenerating the starting point rewrites the disruption budgets. That must not restore budgets that the
+  // user has removed.
+  const hasRestoredBudgets = hasBudgets(overrides) && !hasBudgets(oldConfig.overrides)
+  const wantedOverrides = hasRestoredBudgets ? withoutBudgets(overrides) : overrides
+  const runningValues = oldConfig.cluster.previous?.values
+  return convertOverrides(wantedOverrides, catalogs.sourceCatalog, catalogs.targetCatalog, runningValues)
+}
+
+/** Migrates the values that are saved for the answers to all other questions. */
+function migrateSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
+  const migrateValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
+  return rewriteSavedValues(config, migrateValues, { exceptQuestionId: questionId })
+}
+
+function withoutSettingsMissingInTarget(values: JsonObject, catalogs: CatalogChange): JsonObject {
   // The difference to an empty map lists every setting as a removal.
-  diffValues(values, {})
-    .filter(
-      ({ path }) =>
-        findChartSetting(oldCatalog, path) !== null &&
-        findChartSetting(newCatalog, path) === null &&
-        !clusterKindSettings.test(path.join('.')),
-    )
-    .map(toSetOrUnsetEdit)
-    .reduce(applyEditToValues, values)
-
-export const versionQuestion: Question = {
-  id: 'version',
-  read: ({ config }) => formatAnswer(readDistroId(config.overrides), config.chart),
-  listRequiredCharts: (config, answer) => [
-    ...new Set([
-      config.chart,
-      ...[parseAnswer(answer), ...listEarlierVersions(config)].map(({ chart }) => chart),
-    ]),
-  ],
-  applyAnswer: (input, answer, { getCatalog }) => {
-    const { config, catalog, view } = input
-    const { distro, chart } = parseAnswer(answer)
-    const edits =
-      distro === readDistroId(config.overrides) ? [] : distributionQuestion.applyAnswer(input, distro)
-    const method = findAccessMethod(view.effective)
-    // If the new chart lacks the access method, remove it with its address. Otherwise, the kubeconfig would
-    // point to nothing.
-    const losesAccessMethod =
-      config.cluster.previous === null &&
-      method &&
-      findChartSetting(getCatalog(chart), method.enabledBy.path.split('.')) === null
-    const configWithDistro = apply(config, {
-      edits: [...edits, ...(losesAccessMethod ? buildAccessMethodEdits(view, internalOnlyAccessAnswer) : [])],
-    })
-    const newConfig = regenerateStartingPoint(configWithDistro, { chart })
-    if (chart === config.chart) return newConfig
-
-    // Migrate the values, and those saved for other answers, to the new chart.
-    const targetCatalog = getCatalog(chart)
-    // Adapting the starting point to the new chart rewrites the disruption budgets. That must not restore
-    // budgets that the user has removed.
-    const hasRestoredBudgets = hasBudgets(newConfig.overrides) && !hasBudgets(config.overrides)
-    const adaptedOverrides = hasRestoredBudgets ? withoutBudgets(newConfig.overrides) : newConfig.overrides
-    const overrides = convertOverrides(
-      adaptedOverrides,
-      catalog,
-      targetCatalog,
-      config.cluster.previous?.values,
-    )
-    const isOlderChart = config.cluster.previous === null && !isAtLeast(chart, config.chart)
-    const migratedConfig = apply(newConfig, {
-      overrides: isOlderChart ? withoutNewerSettings(overrides, catalog, targetCatalog) : overrides,
-    })
-    return rewriteSavedValues(migratedConfig, (values) => convertOverrides(values, catalog, targetCatalog), {
-      exceptQuestionId: versionQuestion.id,
-    })
-  },
-}
-
-const listEarlierVersions = (config: Config) =>
-  listEarlierAnswers(config, versionQuestion.id).map(({ answer }) => parseAnswer(answer))
-
-/** Returns the answer for another chart with the same distribution. */
-export const toChartVersionAnswer = ({ overrides }: Config, chart: string): string =>
-  formatAnswer(readDistroId(overrides), chart)
-
-const findLastSupportingChart = (distro: string): string | undefined =>
-  distros.find(({ id }) => id === distro)?.lastChartMinor
-
-/**
- * Returns the answer for another distribution. If the current distribution has forced an older chart, the
- * chart that was used before is restored.
- */
-export function toDistroVersionAnswer(config: Config, distro: string): string {
-  const currentDistro = readDistroId(config.overrides)
-  // The current distribution can only have forced the chart if this is the last one that supports it.
-  const earlierVersions =
-    config.chart === findLastSupportingChart(currentDistro) ? listEarlierVersions(config) : []
-  const [previousVersion] = earlierVersions
-  const wasChartForced = previousVersion !== undefined && previousVersion.distro !== currentDistro
-  const versionToRestore = wasChartForced
-    ? (earlierVersions.find((version) => version.distro === distro) ??
-      earlierVersions.find((version) => version.distro === 'k8s'))
-    : undefined
-  const chart = versionToRestore?.chart ?? config.chart
-  const lastChart = findLastSupportingChart(distro)
-  return formatAnswer(distro, lastChart === undefined || isAtLeast(lastChart, chart) ? chart : lastChart)
+  const allRemovals = diffValues(values, {})
+  const neededRemovals = allRemovals.filter(({ path }) => {
+    const isInSource = findChartSetting(catalogs.sourceCatalog, path) !== null
+    const isOnlyInSource = isInSource && findChartSetting(catalogs.targetCatalog, path) === null
+    return isOnlyInSource && !clusterKindPathPattern.test(path.join('.'))
+  })
+  return neededRemovals.map(toSetOrUnsetEdit).reduce(applyEditToValues, values)
 }

@@ -14,26 +14,27 @@ import {
   updateManifests,
   splitManifestTexts,
   areAlertLabelsLocked,
+  type Json,
+  type JsonObject,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import type { FieldEntry, CollapsibleSection } from '../../form/step.ts'
+import type { FieldEntry, CollapsibleSection, ConfigCondition, FormState, Lens } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
+import type { Edit } from '../../../core/config.ts'
 
-// The switch "Prometheus alerts". It adds alert rules and a ServiceMonitor to the manifests that the chart
-// deploys on the host cluster, and keeps the rules in step with the backup schedule.
-//
-// All these manifests are one text in the values. The set-up at the end declares which of them belong to the
-// alerts.
+// The switch "Prometheus alerts". It adds two manifests to those that the chart deploys on the host cluster:
+// the alert rules, and the size monitor, a ServiceMonitor that collects the size of the API server's storage.
+// It also keeps the rules in step with the backup schedule.
 
+/** This one setting holds the text of all host manifests, including those of other features. */
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const isAlertManifest = (text: string): boolean => isAlertRules(text) || isSizeMonitor(text)
-const isOwned = ({ elements: [text] }: KeyedItem): boolean =>
-  typeof text === 'string' && isAlertManifest(text)
-const ownership: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isOwned } }
+const alertManifests: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
+
+const hasAlerts: ConfigCondition = (_, { effective }) => findAlertSettings(effective) !== null
 
 const alertSwitch = defineSwitch(
   {
@@ -45,83 +46,101 @@ const alertSwitch = defineSwitch(
     hostRequirementText:
       'The host cluster needs the Prometheus Operator. The quorum alerts count ready pods, so they miss an etcd member that runs but is cut off.',
   },
-  (_, { effective }) => findAlertSettings(effective) !== null,
-  (input, isOn) => {
-    const valuesWithoutAlerts = withoutOwnedValues(input.config.overrides, ownership)
-    const backupPeriod = getBackupPeriodSeconds(valuesWithoutAlerts)
-    const newManifests = [
-      buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod }),
-      buildSizeMonitorManifest(defaultAlertLabels),
-    ]
-    const valuesWithAlerts = newManifests.reduce(
-      (values, text) => withManifests(values, manifestsPath, text),
-      valuesWithoutAlerts,
-    )
-    return diffOverridesToEdits(input, isOn ? valuesWithAlerts : valuesWithoutAlerts)
-  },
+  hasAlerts,
+  buildAlertSwitchEdits,
 )
+
+/** Reads and writes the labels of both alert manifests. An empty field stands for the default labels. */
+const labelsLens: Lens = {
+  partName: 'ruleSelector',
+  type: 'string',
+  defaultValue: defaultAlertLabels,
+  read: (manifestsText) => {
+    const labels = parseAlertSettings(manifestsText)?.labels
+    return labels === defaultAlertLabels ? undefined : labels
+  },
+  write: (manifestsText, enteredLabels) => {
+    const labels =
+      typeof enteredLabels === 'string' && enteredLabels !== '' ? enteredLabels : defaultAlertLabels
+    return updateManifests(manifestsText, isAlertManifest, (manifest) => setAlertLabels(manifest, labels))
+  },
+  isLocked: (manifestsText) =>
+    typeof manifestsText !== 'string' ||
+    splitManifestTexts(manifestsText).filter(isAlertManifest).some(areAlertLabelsLocked),
+  findValidationError: (text) =>
+    areValidAlertLabels(text) ? null : t`Enter labels such as release=monitoring, separated by commas.`,
+}
 
 const labelsField: FieldEntry = {
   path: manifestsPath,
   title: 'Rule labels',
   help: 'Prometheus must select rules and ServiceMonitors by them.',
   example: 'release=monitoring',
-  when: alertSwitch.isActive,
-  lens: {
-    partName: 'ruleSelector',
-    type: 'string',
-    defaultValue: defaultAlertLabels,
-    read: (manifestsText) => {
-      const labels = findAlertSettings(withDottedValue({}, manifestsPath, manifestsText))?.labels
-      return labels === defaultAlertLabels ? undefined : labels
-    },
-    write: (manifestsText, enteredLabels) =>
-      updateManifests(manifestsText, isAlertManifest, (text) =>
-        setAlertLabels(
-          text,
-          typeof enteredLabels === 'string' && enteredLabels !== '' ? enteredLabels : defaultAlertLabels,
-        ),
-      ),
-    isLocked: (manifestsText) =>
-      typeof manifestsText !== 'string' ||
-      splitManifestTexts(manifestsText).filter(isAlertManifest).some(areAlertLabelsLocked),
-    findValidationError: (text) =>
-      areValidAlertLabels(text) ? null : t`Enter labels such as release=monitoring, separated by commas.`,
-  },
+  when: hasAlerts,
+  lens: labelsLens,
 }
 
 export const alertsFold: CollapsibleSection = {
   title: 'Alerts',
   when: (config) => resolveDeploymentMode(config) === null, // Only on a host cluster.
-  summarise: (config, view) => (alertSwitch.isActive(config, view) ? 'Prometheus' : t`none`),
+  summarise: (config, view) => (hasAlerts(config, view) ? 'Prometheus' : t`none`),
   entries: [alertSwitch, labelsField],
 }
 
 export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
-  ...ownership,
-  // Runs after each change of the config, and returns the updated values.
-  updateAfterChange: (before, { config: { overrides } }) => {
-    const manifestsText = getDottedValue(overrides, manifestsPath)
-    const oldSettings = findAlertSettings(before.config.overrides)
-    const labels = findAlertSettings(overrides)?.labels ?? ''
-    // Alert rules that were saved without a ServiceMonitor are restored with their own labels, so an unedited
-    // monitor gets the same labels.
-    const followsRules = (text: string): boolean =>
-      oldSettings !== null &&
-      areValidAlertLabels(labels) &&
-      text === buildSizeMonitorManifest(oldSettings.labels)
-    const newText = updateManifests(manifestsText, isAlertManifest, (text) =>
-      followsRules(text)
-        ? buildSizeMonitorManifest(labels)
-        : setBackupPeriod(text, getBackupPeriodSeconds(overrides)),
-    )
-    return newText === manifestsText ? overrides : withDottedValue(overrides, manifestsPath, newText)
-  },
-  // When saved alert rules are restored, they get the current backup period.
-  mergeManifestChange: (manifest, _, currentManifest) => {
-    const settings = findAlertSettings(withDottedValue({}, manifestsPath, currentManifest))
-    return settings ? setBackupPeriod(manifest, settings.backupPeriod) : manifest
+  ...alertManifests,
+  updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
+  // The wizard saves the rules when the switch is turned off, and restores them when it is turned on again.
+  // The restored rules get the current backup period.
+  mergeManifestChange: (savedManifest, _, currentManifest) => {
+    const currentSettings = parseAlertSettings(currentManifest)
+    return currentSettings ? setBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
   },
   listHostChecks: listAlertChecks,
+}
+
+function isAlertManifest(manifest: string): boolean {
+  return isAlertRules(manifest) || isSizeMonitor(manifest)
+}
+
+/** An item of the host manifests has one element, which is the text of one manifest. */
+function isAlertItem({ elements: [manifest] }: KeyedItem): boolean {
+  return typeof manifest === 'string' && isAlertManifest(manifest)
+}
+
+/** Reads the labels and the backup period from a text of manifests. Returns null if it has no alert rules. */
+function parseAlertSettings(manifestsText: Json | undefined): ReturnType<typeof findAlertSettings> {
+  const valuesWithOnlyManifests = withDottedValue({}, manifestsPath, manifestsText)
+  return findAlertSettings(valuesWithOnlyManifests)
+}
+
+function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  let values = withoutOwnedValues(state.config.overrides, alertManifests)
+  if (isOn) {
+    const backupPeriod = getBackupPeriodSeconds(values)
+    const rulesManifest = buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod })
+    values = withManifests(values, manifestsPath, rulesManifest)
+    values = withManifests(values, manifestsPath, buildSizeMonitorManifest(defaultAlertLabels))
+  }
+  return diffOverridesToEdits(state, values)
+}
+
+/**
+ * Gives the rules the current backup period, and gives an unedited size monitor the labels of the rules. The
+ * labels can differ after the wizard has restored rules that were saved without a monitor.
+ */
+function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
+  const oldSettings = findAlertSettings(oldValues)
+  const ruleLabels = findAlertSettings(newValues)?.labels ?? ''
+  const isUneditedMonitor = (manifest: string): boolean =>
+    oldSettings !== null && manifest === buildSizeMonitorManifest(oldSettings.labels)
+
+  const manifestsText = getDottedValue(newValues, manifestsPath)
+  const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
+    if (areValidAlertLabels(ruleLabels) && isUneditedMonitor(manifest))
+      return buildSizeMonitorManifest(ruleLabels)
+    return setBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
+  })
+  return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
 }

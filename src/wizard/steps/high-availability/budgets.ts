@@ -11,117 +11,147 @@ import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditi
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
+import type { ConfigCondition, FormState } from '../../form/step.ts'
+import type { Edit } from '../../../core/config.ts'
 
 // The switch "Pod disruption budgets". Newer charts have a setting for the control plane's budget. All other
-// budgets are written as extra manifests that the chart deploys on the host cluster.
+// budgets are written as extra manifests that the chart deploys on the host cluster. Those are identified by
+// the `app` whose pods they protect: `vcluster`, `vcluster-etcd` or `coredns`.
 
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
+const enabledPath = `${budgetPath}.enabled`
+const minAvailablePath = `${budgetPath}.minAvailable`
+const maxUnavailablePath = `${budgetPath}.maxUnavailable`
 const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const buildBudgetItems = (app: BudgetedApp): readonly KeyedItem[] =>
-  splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
+const defaultMaxUnavailable = 1
 
-const isBudget = ({ elements: [text] }: KeyedItem, app: BudgetedApp): boolean =>
-  typeof text === 'string' && isBudgetManifest(text, app)
-
-const ownership: OwnedValues = {
-  ownsItemByListPath: { [hostManifestsPath]: (item) => budgetedApps.some((app) => isBudget(item, app)) },
+/** Tells the manifests of the budgets apart from other host manifests. */
+const budgetManifests: OwnedValues = {
+  ownsItemByListPath: { [hostManifestsPath]: (item) => budgetedApps.some((app) => isBudgetItem(item, app)) },
 }
 
-/** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
-export const hasBudgetSetting = (chart: string): boolean => isAtLeast(chart, '0.31')
-
-/**
- * Returns the control plane's disruption budget, to spread into `controlPlane`. It is empty if the
- * chart has no setting for it.
- */
-export const buildControlPlaneBudget = (chart: string): JsonObject =>
-  hasBudgetSetting(chart) ? { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: 1 } } } : {}
-
-const hasManifest = (values: JsonObject, app: BudgetedApp): boolean =>
-  splitSettingIntoItems(hostManifestsPath, getDottedValue(values, hostManifestsPath)).some((item) =>
-    isBudget(item, app),
-  )
-
-/**
- * Checks whether the values have the chart's disruption budget, or one that the wizard wrote as a host
- * manifest.
- */
-export const hasBudgets = (values: JsonObject): boolean =>
-  getDottedValue(values, `${budgetPath}.enabled`) === true ||
-  budgetedApps.some((app) => hasManifest(values, app))
-
-/** Adds or removes a disruption budget as a host manifest. Other manifests stay. */
-export function withBudget(values: JsonObject, app: BudgetedApp, isEnabled: boolean): JsonObject {
-  const [item] = buildBudgetItems(app)
-  if (!item || hasManifest(values, app) === isEnabled) return values
-  const order = budgetedApps.flatMap(buildBudgetItems).map(({ key }) => key)
-  // An item without entries is removed from the list.
-  return withKeyedItem(values, hostManifestsPath, isEnabled ? item : { ...item, elements: [] }, order)
-}
-
-/** Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels. */
-export function withDnsBudget(values: JsonObject, chart: string): JsonObject {
-  const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
-  const isOnHost = getDottedValue(values, 'privateNodes.enabled') !== true
-  return hasSeveralPods && isOnHost && isAtLeast(chart, '0.22') ? withBudget(values, 'coredns', true) : values
-}
-
-export const withoutBudgets = (values: JsonObject): JsonObject =>
-  withoutOwnedValues(values, { ...ownership, ownedPaths: [budgetPath] })
-
-/**
- * Uses the chart's setting if the user has set a limit there or the chart has it, and otherwise a manifest.
- */
-function withControlPlaneBudget(values: JsonObject, chart: string): JsonObject {
-  const hasLimit = ['minAvailable', 'maxUnavailable'].some(
-    (key) => getDottedValue(values, `${budgetPath}.${key}`) !== undefined,
-  )
-  if (hasLimit) return withDottedValue(values, `${budgetPath}.enabled`, true)
-  if (hasBudgetSetting(chart))
-    return mergeValuesFiles([values, { controlPlane: buildControlPlaneBudget(chart) }])
-  return withBudget(values, 'vcluster', true)
-}
-
-const withBudgets = (values: JsonObject, chart: string, hasEtcd: boolean): JsonObject =>
-  withDnsBudget(withBudget(withControlPlaneBudget(values, chart), 'vcluster-etcd', hasEtcd), chart)
+const isBudgetSwitchOn: ConfigCondition = (_, { effective }) => hasBudgets(effective)
 
 /** One switch for the budgets of the control plane, etcd and CoreDNS. */
 export const budgetSwitch = defineSwitch(
   {
     questionId: 'disruption-budgets',
-    paths: [`${budgetPath}.enabled`],
+    paths: [enabledPath],
     title: 'Pod disruption budgets',
     help: 'A node drain evicts one replica at a time. The budgets of workloads apply only if they are synced.',
   },
-  (_, { effective }) => hasBudgets(effective),
-  (input, isOn) => {
-    const { overrides, chart } = input.config
-    const hasEtcd = hasEtcdPods(input.config, input.view)
-    return diffOverridesToEdits(
-      input,
-      isOn ? withBudgets(overrides, chart, hasEtcd) : withoutBudgets(overrides),
-    )
-  },
+  isBudgetSwitchOn,
+  buildBudgetSwitchEdits,
 )
-
-/**
- * A budget accepts only one of its two limits. This removes our `maxUnavailable: 1` when the user enters a
- * `minAvailable`, and restores it when they empty that field.
- */
-function withOneLimit(before: JsonObject, after: JsonObject): JsonObject {
-  const [minPath, maxPath] = [`${budgetPath}.minAvailable`, `${budgetPath}.maxUnavailable`]
-  const hasMinChanged = getDottedValue(before, minPath) !== getDottedValue(after, minPath)
-  const isEnabled = getDottedValue(after, `${budgetPath}.enabled`) === true
-  if (!hasMinChanged || !isEnabled) return after
-  if (getDottedValue(after, minPath) === undefined)
-    return withDottedValue(after, maxPath, getDottedValue(after, maxPath) ?? 1)
-  const isWizardDefault = [before, after].every((values) => getDottedValue(values, maxPath) === 1)
-  return isWizardDefault ? withDottedValue(after, maxPath, undefined) : after
-}
 
 export const disruptionBudgetsSetUp: SetUp = {
   question: budgetSwitch,
-  ...ownership,
-  updateAfterChange: (before, after) => withOneLimit(before.config.overrides, after.config.overrides),
+  ...budgetManifests,
+  updateAfterChange: (before, after) => updateMaxUnavailable(before.config.overrides, after.config.overrides),
+}
+
+/** Checks whether the values turn on the chart's budget, or have one that the wizard wrote as a manifest. */
+export function hasBudgets(values: JsonObject): boolean {
+  const hasChartBudget = getDottedValue(values, enabledPath) === true
+  return hasChartBudget || budgetedApps.some((app) => hasBudgetManifest(values, app))
+}
+
+/** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
+export const hasBudgetSetting = (chartMinor: string): boolean => isAtLeast(chartMinor, '0.31')
+
+/**
+ * Returns the values that turn on the chart's budget, to spread into `controlPlane`. They are empty if the
+ * chart has no such setting.
+ */
+export function buildControlPlaneBudget(chartMinor: string): JsonObject {
+  if (!hasBudgetSetting(chartMinor)) return {}
+  return { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: defaultMaxUnavailable } } }
+}
+
+export const withoutBudgets = (values: JsonObject): JsonObject =>
+  withoutOwnedValues(values, { ...budgetManifests, ownedPaths: [budgetPath] })
+
+/** Adds the budget of an app to the host manifests, unless it is already there. */
+export function withBudgetManifest(values: JsonObject, app: BudgetedApp): JsonObject {
+  const [budgetItem] = buildBudgetItems(app)
+  if (!budgetItem || hasBudgetManifest(values, app)) return values
+  const keyOrder = budgetedApps.flatMap(buildBudgetItems).map(({ key }) => key)
+  return withKeyedItem(values, hostManifestsPath, budgetItem, keyOrder)
+}
+
+/** Removes the budget of an app from the host manifests. Other manifests stay. */
+export function withoutBudgetManifest(values: JsonObject, app: BudgetedApp): JsonObject {
+  const [budgetItem] = buildBudgetItems(app)
+  if (!budgetItem || !hasBudgetManifest(values, app)) return values
+  const emptyReplacement = { key: budgetItem.key, elements: [] }
+  return withKeyedItem(values, hostManifestsPath, emptyReplacement)
+}
+
+/**
+ * Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels, so the
+ * budget would not select them.
+ */
+export function withDnsBudget(values: JsonObject, chartMinor: string): JsonObject {
+  const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
+  const isOnHost = getDottedValue(values, 'privateNodes.enabled') !== true
+  const shouldAddBudget = hasSeveralPods && isOnHost && isAtLeast(chartMinor, '0.22')
+  return shouldAddBudget ? withBudgetManifest(values, 'coredns') : values
+}
+
+function buildBudgetSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  const { config, view } = state
+  if (!isOn) return diffOverridesToEdits(state, withoutBudgets(config.overrides))
+  let values = withControlPlaneBudget(config.overrides, config.chart)
+  values = hasEtcdPods(config, view)
+    ? withBudgetManifest(values, 'vcluster-etcd')
+    : withoutBudgetManifest(values, 'vcluster-etcd')
+  values = withDnsBudget(values, config.chart)
+  return diffOverridesToEdits(state, values)
+}
+
+/** Prefers the chart's own setting to a manifest, and keeps a threshold that the user has entered there. */
+function withControlPlaneBudget(values: JsonObject, chartMinor: string): JsonObject {
+  const hasUserThreshold = [minAvailablePath, maxUnavailablePath].some(
+    (path) => getDottedValue(values, path) !== undefined,
+  )
+  if (hasUserThreshold) return withDottedValue(values, enabledPath, true)
+  if (!hasBudgetSetting(chartMinor)) return withBudgetManifest(values, 'vcluster')
+  return mergeValuesFiles([values, { controlPlane: buildControlPlaneBudget(chartMinor) }])
+}
+
+/**
+ * A budget cannot have both thresholds. This removes our `maxUnavailable: 1` when the user enters a
+ * `minAvailable`, and restores it when they empty that field.
+ */
+function updateMaxUnavailable(oldValues: JsonObject, newValues: JsonObject): JsonObject {
+  const minAvailable = getDottedValue(newValues, minAvailablePath)
+  const hasMinChanged = minAvailable !== getDottedValue(oldValues, minAvailablePath)
+  const isEnabled = getDottedValue(newValues, enabledPath) === true
+  if (!hasMinChanged || !isEnabled) return newValues
+
+  const maxUnavailable = getDottedValue(newValues, maxUnavailablePath)
+  if (minAvailable === undefined)
+    return withDottedValue(newValues, maxUnavailablePath, maxUnavailable ?? defaultMaxUnavailable)
+  const wasDefault = getDottedValue(oldValues, maxUnavailablePath) === defaultMaxUnavailable
+  const isStillDefault = wasDefault && maxUnavailable === defaultMaxUnavailable
+  return isStillDefault ? withDottedValue(newValues, maxUnavailablePath, undefined) : newValues
+}
+
+function hasBudgetManifest(values: JsonObject, app: BudgetedApp): boolean {
+  const manifestItems = splitSettingIntoItems(hostManifestsPath, getDottedValue(values, hostManifestsPath))
+  return manifestItems.some((item) => isBudgetItem(item, app))
+}
+
+/** An item of the host manifests has one element, which is the text of one manifest. */
+function isBudgetItem({ elements: [manifest] }: KeyedItem, app: BudgetedApp): boolean {
+  return typeof manifest === 'string' && isBudgetManifest(manifest, app)
+}
+
+/**
+ * Returns the budget of an app as a list with one item. Its key consists of the kind and name of the
+ * manifest.
+ */
+function buildBudgetItems(app: BudgetedApp): readonly KeyedItem[] {
+  return splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
 }

@@ -1,9 +1,18 @@
 import { apply, type JsonObject, deriveTopology, type DerivedView } from '../../../core/index.ts'
-import { modelInstallation, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
+import {
+  modelInstallation,
+  judgeWorstCaseSurvival,
+  type PlannedInstallation,
+} from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { listEarlierAnswers } from '../../actions/aside.ts'
-import { type Question, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
+import {
+  type LoadedCharts,
+  type Question,
+  buildFormState,
+  applyEditsToConfig,
+} from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { workloadPaths, countComponentReplicas } from '../../form/components.ts'
 import { withDottedValue } from '../../form/conditions.ts'
@@ -21,105 +30,112 @@ import {
 import { scaleToSurviveFailures } from './pods.ts'
 import type { Config } from '../../../core/config.ts'
 
-// The question "How many nodes may fail?", whose cards are None, One and Two. An answer sets the backing
-// store, the replicas, their anti-affinity and the disruption budgets.
+// The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
+// backing store, the replicas, their anti-affinity and the disruption budgets.
 
 /**
- * The answer "None" with SQLite. It is separate from `none`, so that switching back from "One" also restores
- * SQLite.
+ * The form shows three cards, `none`, `one` and `two`, but the question has four answers: the card `none` has
+ * this separate answer for SQLite. That way, switching back from `one` also restores SQLite.
  */
-const sqliteAnswer = 'sqlite'
+const noneWithSqliteAnswer = 'sqlite'
+
+export const nodeFailuresQuestion: Question = {
+  id: 'failures',
+  read: (state) => {
+    const answer = readFailuresAnswer(state)
+    const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effective) === 'sqlite'
+    return isNoneWithSqlite ? noneWithSqliteAnswer : answer
+  },
+  isAnswerOutdated: isAnswerUnmet,
+  applyAnswer: ({ config, view }, answer, charts) => {
+    const currentStore = deriveTopology(view.effective, config.chart).declaredStore
+    const configWithStore = changeAnswer(
+      config,
+      backingStoreQuestion,
+      chooseStore(currentStore, answer),
+      charts,
+    )
+    const toleratedFailures = toFailureCount(answer)
+    const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, charts)
+    if (toleratedFailures === 0)
+      return apply(scaledConfig, { overrides: withoutBudgets(scaledConfig.overrides) })
+
+    const configWithClaims = apply(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) })
+    return turnOnBudgets(configWithClaims, charts)
+  },
+}
+
+/**
+ * Converts the clicked card to an answer. The card `none` means SQLite if that is in use, or if this question
+ * has replaced it with deployed etcd.
+ */
+export function toFailuresAnswer(config: Config, card: string): string {
+  if (card !== 'none') return card
+  const store = readStoreId(config.overrides)
+  if (store === 'sqlite') return noneWithSqliteAnswer
+  const answersNewestFirst = listEarlierAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
+  const lastNoneAnswer = answersNewestFirst.find(
+    (answer) => answer === 'none' || answer === noneWithSqliteAnswer,
+  )
+  const wasSqliteReplaced = store === 'deployed-etcd' && lastNoneAnswer === noneWithSqliteAnswer
+  return wasSqliteReplaced ? noneWithSqliteAnswer : 'none'
+}
+
+/** Returns a text such as `3 replicas, etcd × 3`. */
+export function describeReplicas({ effective }: DerivedView, { chart }: Config): string {
+  const replicaCount = countComponentReplicas(effective, 'controlPlane')
+  const replicasText = replicaCount === 1 ? t`One replica` : t`${replicaCount} replicas`
+  if (!deriveTopology(effective, chart).hasEtcdStatefulSet) return replicasText
+  return `${replicasText}, etcd × ${countComponentReplicas(effective, 'etcd')}`
+}
+
+/** Describes how many nodes may fail if the pods are placed in the worst way. */
+export function describeAvailability({ config, view }: ConfigWithView): string {
+  const { nodeShortage } = view
+  if (nodeShortage?.needed) return t`${nodeShortage.nodes} of ${nodeShortage.needed} nodes`
+  const installation = modelInstallation(config, view)
+  // The pods cannot be modelled while the chart is not rendered.
+  if (!installation) return describeReplicas(view, config)
+  const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
+  if (tone === 'error') return describeOutage(installation)
+  const missedTolerance = findUnmetFailures(installation)
+  if (missedTolerance !== null) return describeUnmetFailures(missedTolerance)
+  const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
+  return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
+}
+
+/** If the installation works when CoreDNS is left out, only DNS is affected. */
+function describeOutage(installation: PlannedInstallation): string {
+  const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
+  const isApiDown = judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
+  return isApiDown ? t`The API is down` : t`DNS is down`
+}
+
+/** Returns 1 for `one`, 2 for `two`, and 0 for any other answer. */
+function toFailureCount(answer: string): number {
+  const failureCount = failureAnswers.findIndex((candidate) => candidate === answer)
+  return failureCount === -1 ? 0 : failureCount
+}
+
+/** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
+function chooseStore(currentStore: string, answer: string): string {
+  if (answer === noneWithSqliteAnswer) return 'sqlite'
+  const isAnswerWithoutSqlite = failureAnswers.some((candidate) => candidate === answer)
+  return currentStore === 'sqlite' && isAnswerWithoutSqlite ? 'deployed-etcd' : currentStore
+}
 
 /**
  * Gives each pod its own volume claim. Several replicas cannot share one existing volume, and members of
  * embedded etcd cannot do without one.
  */
-const withClaimPerPod = (values: JsonObject): JsonObject =>
-  withDataVolumeEnabled(
-    withDottedValue(values, `${workloadPaths.controlPlane}.persistence.dataVolume`, undefined),
-  )
-
-/**
- * Returns the store for an answer. Of the answers, only `sqlite` keeps SQLite; the others replace it with
- * deployed etcd.
- */
-function chooseStore(currentStore: string, answer: string, failures: number): string {
-  if (answer === sqliteAnswer) return 'sqlite'
-  if (currentStore === 'sqlite' && (failures > 0 || answer === 'none')) return 'deployed-etcd'
-  return currentStore
+function withClaimPerPod(values: JsonObject): JsonObject {
+  const existingVolumePath = `${workloadPaths.controlPlane}.persistence.dataVolume`
+  const valuesWithoutExistingVolume = withDottedValue(values, existingVolumePath, undefined)
+  return withDataVolumeEnabled(valuesWithoutExistingVolume)
 }
 
-export const nodeFailuresQuestion: Question = {
-  id: 'failures',
-  read: (input) => {
-    const answer = readFailuresAnswer(input)
-    return answer === 'none' && readStoreId(input.view.effective) === 'sqlite' ? sqliteAnswer : answer
-  },
-  isAnswerOutdated: isAnswerUnmet,
-  applyAnswer: ({ config, view }, answer, charts) => {
-    // The index of an answer is the number of nodes that may fail. `sqlite` is not in the list, and counts as
-    // 0.
-    const answerIndex = failureAnswers.findIndex((candidate) => candidate === answer)
-    const failures = Math.max(0, answerIndex)
-    const store = chooseStore(deriveTopology(view.effective, config.chart).declaredStore, answer, failures)
-    const scaledConfig = scaleToSurviveFailures(
-      changeAnswer(config, backingStoreQuestion, store, charts),
-      failures,
-      charts,
-    )
-    if (failures === 0) return apply(scaledConfig, { overrides: withoutBudgets(scaledConfig.overrides) })
-    const input = buildFormState(
-      apply(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) }),
-      charts,
-    )
-    return applyEditsToConfig(input, budgetSwitch.applyAnswer(input, 'on'))
-  },
-}
-
-/**
- * Converts the clicked card to an answer. "None" becomes `sqlite` if SQLite is in use, or if this question
- * has replaced it with deployed etcd.
- */
-export function toFailuresAnswer(config: Config, card: string): string {
-  if (card !== 'none') return card
-  const lastNoneAnswer = listEarlierAnswers(config, nodeFailuresQuestion.id).find(({ answer }) =>
-    [sqliteAnswer, card].includes(answer),
-  )
-  const store = readStoreId(config.overrides)
-  return store === 'sqlite' || (lastNoneAnswer?.answer === sqliteAnswer && store === 'deployed-etcd')
-    ? sqliteAnswer
-    : card
-}
-
-/** Returns a text such as `3 replicas, etcd × 3`. */
-export function describeReplicas({ effective }: DerivedView, { chart }: Config): string {
-  const count = countComponentReplicas(effective, 'controlPlane')
-  const replicas = count === 1 ? t`One replica` : t`${count} replicas`
-  return deriveTopology(effective, chart).hasEtcdStatefulSet
-    ? `${replicas}, etcd × ${countComponentReplicas(effective, 'etcd')}`
-    : replicas
-}
-
-/**
- * Describes how many nodes may fail if the pods are placed in the worst way. Without manifests, it describes
- * only the replicas.
- */
-export function describeAvailability({ config, view }: ConfigWithView): string {
-  // `shortage` is set if the host cluster has too few nodes.
-  const { nodeShortage } = view
-  if (nodeShortage?.needed) return t`${nodeShortage.nodes} of ${nodeShortage.needed} nodes`
-  const installation = modelInstallation(config, view)
-  if (!installation) return describeReplicas(view, config)
-  const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
-  if (tone === 'error') {
-    // If it works without CoreDNS, only DNS is affected.
-    const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
-    return judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
-      ? t`The API is down`
-      : t`DNS is down`
-  }
-  const unmetFailures = findUnmetFailures(installation)
-  if (unmetFailures !== null) return describeUnmetFailures(unmetFailures)
-  const titlesByFailures = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
-  return titlesByFailures[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
+function turnOnBudgets(config: Config, charts: LoadedCharts): Config {
+  const state = buildFormState(config, charts)
+  const budgetEdits = budgetSwitch.applyAnswer(state, 'on')
+  return applyEditsToConfig(state, budgetEdits)
 }

@@ -12,8 +12,8 @@ import type { ConfigWithView } from '../../form/step.ts'
 // does survive if the pods are placed in the worst way. The two differ if, for example, 3 replicas may share
 // a node.
 
-/** Returns the planned pods on a host cluster that has enough nodes, or null if nothing is rendered. */
-function planWithEnoughNodes({ config, view }: ConfigWithView): PlannedInstallation | null {
+/** Models the pods on a host cluster that has enough nodes. Returns null if the chart is not rendered. */
+function modelWithEnoughNodes({ config, view }: ConfigWithView): PlannedInstallation | null {
   // With unknown counts, the model assumes as many nodes as the pods need.
   const cluster = { ...config.cluster, nodes: null, zones: null }
   return modelInstallation({ chart: config.chart, cluster }, view)
@@ -21,8 +21,8 @@ function planWithEnoughNodes({ config, view }: ConfigWithView): PlannedInstallat
 
 /** Returns how many failed nodes the API and DNS survive, if there are enough nodes. */
 export function countToleratedFailures(state: ConfigWithView): number | null {
-  const installation = planWithEnoughNodes(state)
-  return installation && judgeWorstCaseSurvival(installation).toleratedNodeFailures
+  const installation = modelWithEnoughNodes(state)
+  return installation ? judgeWorstCaseSurvival(installation).toleratedNodeFailures : null
 }
 
 /** The answers to "How many nodes may fail?". The index is the number of nodes. */
@@ -35,11 +35,12 @@ export const failureAnswers = ['none', 'one', 'two'] as const
  */
 function countIntendedFailures(installation: PlannedInstallation): number | null {
   const workloads = listVitalWorkloads(installation)
-  const replicas = workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
-  if (replicas === 0) return null
-  if (replicas === 1) return 0
-  const sparePods = workloads.map((workload) => workload.replicaCount - countPodsNeededForApi(workload))
-  return Math.max(1, Math.min(...sparePods))
+  const controlPlaneReplicas =
+    workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
+  if (controlPlaneReplicas === 0) return null
+  if (controlPlaneReplicas === 1) return 0
+  const sparePodCounts = workloads.map((workload) => workload.replicaCount - countPodsNeededForApi(workload))
+  return Math.max(1, Math.min(...sparePodCounts))
 }
 
 /**
@@ -47,10 +48,13 @@ function countIntendedFailures(installation: PlannedInstallation): number | null
  * if the control plane cannot run, because it has no replicas or several with SQLite.
  */
 export function readFailuresAnswer(state: ConfigWithView): string | null {
-  const installation = planWithEnoughNodes(state)
-  const failures = installation && countIntendedFailures(installation)
-  if (failures === null || (installation?.store === 'sqlite' && failures > 0)) return null
-  return failureAnswers[failures] ?? null
+  const installation = modelWithEnoughNodes(state)
+  if (!installation) return null
+  const intendedFailures = countIntendedFailures(installation)
+  if (intendedFailures === null) return null
+  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && intendedFailures > 0
+  if (hasSqliteWithSeveralReplicas) return null
+  return failureAnswers[intendedFailures] ?? null
 }
 
 /**
@@ -58,22 +62,21 @@ export function readFailuresAnswer(state: ConfigWithView): string | null {
  */
 export function findUnmetFailures(installation: PlannedInstallation): number | null {
   const intendedFailures = countIntendedFailures(installation)
-  return intendedFailures !== null &&
-    judgeWorstCaseSurvival(installation).toleratedNodeFailures < intendedFailures
-    ? intendedFailures
-    : null
+  if (intendedFailures === null) return null
+  const { toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
+  return toleratedNodeFailures < intendedFailures ? intendedFailures : null
 }
 
 /** Checks whether the config survives fewer failures than intended, even if there are enough nodes. */
 export function isAnswerUnmet(state: ConfigWithView): boolean {
-  const installation = planWithEnoughNodes(state)
+  const installation = modelWithEnoughNodes(state)
   return installation !== null && findUnmetFailures(installation) !== null
 }
 
 /**
- * Returns a text such as "One, not guaranteed". The list of steps, the summary and the picture all use it.
+ * Returns a text such as "One, not guaranteed". The list of steps, the summary and the diagram all use it.
  */
-export function describeUnmetFailures(failures: number): string {
-  if (failures === 1) return t`One, not guaranteed`
-  return failures === 2 ? t`Two, not guaranteed` : t`${failures}, not guaranteed`
+export function describeUnmetFailures(intendedFailures: number): string {
+  if (intendedFailures === 1) return t`One, not guaranteed`
+  return intendedFailures === 2 ? t`Two, not guaranteed` : t`${intendedFailures}, not guaranteed`
 }

@@ -16,13 +16,18 @@ import { formatRoundedDuration } from '../../form/words.ts'
 
 const settingsPath = 'controlPlane.statefulSet.highAvailability'
 
+// Saved drafts contain the IDs of the question and its answers, so they cannot be renamed.
+const failoverQuestionId = 'take-over'
+const chartDefaultAnswer = 'usual'
+const fastAnswer = 'fast'
+
 const timingKeys = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
 
 /** Timing of the leader election, in seconds. */
-type LeaseTimes = Readonly<Record<(typeof timingKeys)[number], number>>
+type LeaseTiming = Readonly<Record<(typeof timingKeys)[number], number>>
 
 /** Reads the timing from the values. Missing or invalid numbers count as 0, as in the control plane. */
-function readLeaseTimes(values: FormState['view']['effective']): LeaseTimes {
+function readLeaseTiming(values: FormState['view']['effective']): LeaseTiming {
   const readSeconds = (key: string): number => {
     const value = getDottedValue(values, `${settingsPath}.${key}`)
     return typeof value === 'number' ? value : 0
@@ -35,42 +40,44 @@ function readLeaseTimes(values: FormState['view']['effective']): LeaseTimes {
 }
 
 /**
- * Short timings, tested with managed host clusters. They cause more requests, and a brief outage of the host
+ * A short timing, tested with managed host clusters. It causes more requests, and a brief outage of the host
  * API triggers a failover sooner.
  */
-const fastTimes: LeaseTimes = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
+const fastTiming: LeaseTiming = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
 
-const areTimesEqual = (a: LeaseTimes, b: LeaseTimes): boolean => timingKeys.every((key) => a[key] === b[key])
+const isSameTiming = (a: LeaseTiming, b: LeaseTiming): boolean => timingKeys.every((key) => a[key] === b[key])
 
-function formatMaxFailoverTime({ leaseDuration, retryPeriod }: LeaseTimes): string {
+function formatMaxFailoverTime({ leaseDuration, retryPeriod }: LeaseTiming): string {
   const [, maxSeconds] = estimateLeaderFailoverSeconds({ duration: leaseDuration, retry: retryPeriod })
   return formatRoundedDuration(maxSeconds)
 }
 
-const buildAnswer = (value: string, times: LeaseTimes): AnswerOption => ({
+const buildAnswer = (value: string, timing: LeaseTiming): AnswerOption => ({
   value,
-  title: t`within ${formatMaxFailoverTime(times)}`,
+  title: t`within ${formatMaxFailoverTime(timing)}`,
 })
 
 /** Offers the chart's default timing and the short one. */
 const failoverQuestion: QuestionEntry = {
-  questionId: 'take-over',
+  questionId: failoverQuestionId,
   paths: timingKeys.map((key) => `${settingsPath}.${key}`),
   title: 'Failover time',
   help: 'No new pods are created until there is a new leader.',
   answers: ({ catalog }) => [
-    buildAnswer('usual', readLeaseTimes(catalog.defaults)),
-    buildAnswer('fast', fastTimes),
+    buildAnswer(chartDefaultAnswer, readLeaseTiming(catalog.defaults)),
+    buildAnswer(fastAnswer, fastTiming),
   ],
   read: ({ view, catalog }) => {
-    const times = readLeaseTimes(view.effective)
-    if (areTimesEqual(times, readLeaseTimes(catalog.defaults))) return 'usual'
-    return areTimesEqual(times, fastTimes) ? 'fast' : null
+    const timing = readLeaseTiming(view.effective)
+    if (isSameTiming(timing, readLeaseTiming(catalog.defaults))) return chartDefaultAnswer
+    return isSameTiming(timing, fastTiming) ? fastAnswer : null
   },
-  applyAnswer: (_, value) =>
-    timingKeys.map((key) =>
-      buildSetOrUnsetEdit(`${settingsPath}.${key}`, value === 'fast' ? fastTimes[key] : undefined),
-    ),
+  applyAnswer: (_, answer) =>
+    timingKeys.map((key) => {
+      // Unsetting a key restores the chart default.
+      const seconds = answer === fastAnswer ? fastTiming[key] : undefined
+      return buildSetOrUnsetEdit(`${settingsPath}.${key}`, seconds)
+    }),
 }
 
 const defineSecondsField = (key: string, title: string, help: string): FieldEntry => ({
@@ -85,7 +92,7 @@ export const leaderElectionFold: CollapsibleSection = {
   title: 'Leader election',
   summarise: (_, { effective }) =>
     countComponentReplicas(effective, 'controlPlane') > 1
-      ? t`failover within ${formatMaxFailoverTime(readLeaseTimes(effective))}`
+      ? t`failover within ${formatMaxFailoverTime(readLeaseTiming(effective))}`
       : t`not used with one replica`,
   entries: [
     failoverQuestion,

@@ -17,14 +17,8 @@ import {
   countComponentReplicas,
   getReplicasPath,
 } from '../../form/components.ts'
-import {
-  buildSetOrUnsetEdit,
-  hasEtcdPods,
-  whenSettingIsTrue,
-  getDottedValue,
-  withDottedValue,
-} from '../../form/conditions.ts'
-import type { QuestionEntry, FormState } from '../../form/step.ts'
+import { buildSetOrUnsetEdit, hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import type { FormState } from '../../form/step.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import {
   buildDeployedEtcd,
@@ -38,132 +32,162 @@ import { runsDnsPods } from './step.ts'
 import { computeAddedLimits } from '../isolation/policies.ts'
 import type { Config } from '../../../core/config.ts'
 
-// Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail.
-// `scaleToSurviveFailures` is the entry point.
+// Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
+// several replicas also gets the settings of the starting point "Highly available" (the preset).
+
+interface ComponentSize {
+  readonly component: PodComponentId
+  readonly replicaCount: number
+}
+
+const presetControlPlaneReplicas = 3
+const presetDnsReplicas = 2
+
+// Two answers to the question whether the pods of a component must run on different nodes.
+const requiredSpreadAnswer = 'always'
+const preferredSpreadAnswer = 'if-possible'
 
 /**
- * Lists the replica count with which each component tolerates exactly `failures` failed nodes. Components
- * without pods are left out.
+ * Sets the replicas of each component so that `toleratedFailures` nodes may fail, and requires the replicas
+ * to run on different nodes.
  */
-function listReplicaCounts(
-  { config, view }: FormState,
-  failures: number,
-): readonly (readonly [PodComponentId, number])[] {
-  const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
-  // A majority of the members must remain.
-  const etcdMembers = 2 * failures + 1
-  // The control plane gets the usual 3 replicas if etcd or CoreDNS already limits the tolerated failures to
-  // the chosen number.
-  const isLimited = hasEtcd || (hasDns && !whenSettingIsTrue('privateNodes.enabled')(config, view))
-  const controlPlaneReplicas = failures > 0 && isLimited ? 3 : failures + 1
-  return [
-    ['controlPlane', readStoreId(view.effective) === 'embedded-etcd' ? etcdMembers : controlPlaneReplicas],
-    ...(hasEtcd ? [['etcd', etcdMembers] as const] : []),
-    ...(hasDns ? [['coredns', failures + 1] as const] : []),
+export function scaleToSurviveFailures(
+  oldConfig: Config,
+  toleratedFailures: number,
+  charts: LoadedCharts,
+): Config {
+  let config = oldConfig
+  for (const size of listComponentSizes(buildFormState(oldConfig, charts), toleratedFailures)) {
+    config =
+      size.replicaCount > 1 ? scaleToSeveralPods(config, size, charts) : scaleToOnePod(config, size, charts)
+  }
+  return config
+}
+
+/** Lists the replica count for each component that has pods. */
+function listComponentSizes(state: FormState, toleratedFailures: number): readonly ComponentSize[] {
+  const { config, view } = state
+  const sizes: ComponentSize[] = [
+    { component: 'controlPlane', replicaCount: countControlPlaneReplicas(state, toleratedFailures) },
   ]
+  if (hasEtcdPods(config, view))
+    sizes.push({ component: 'etcd', replicaCount: countEtcdMembers(toleratedFailures) })
+  if (runsDnsPods(config, view)) sizes.push({ component: 'coredns', replicaCount: toleratedFailures + 1 })
+  return sizes
+}
+
+/** A majority of the members must remain after the failures. */
+function countEtcdMembers(toleratedFailures: number): number {
+  return 2 * toleratedFailures + 1
 }
 
 /**
- * Returns the settings that the ready-made configuration "Highly available" has for a component, such as
- * resources and scheduling.
+ * The cluster must tolerate exactly the chosen number of failures, and its weakest component decides that
+ * number. If etcd or CoreDNS has pods on the host, they already fix it, so the control plane can have 3
+ * replicas as in the preset. Otherwise, it gets just one pod more than may fail.
  */
+function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
+  if (readStoreId(view.effective) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+  const usesPrivateNodes = getDottedValue(view.effective, 'privateNodes.enabled') === true
+  const hasDnsPodsOnHost = runsDnsPods(config, view) && !usesPrivateNodes
+  const hasOtherPodsOnHost = hasEtcdPods(config, view) || hasDnsPodsOnHost
+  return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
+}
+
+function scaleToOnePod(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+  const overrides = withoutPresetSpreadRules(config, size.component)
+  return setReplicaCount(apply(config, { overrides }), size, charts)
+}
+
+function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+  const overrides = addPresetValues(config, size.component, charts)
+  const scaledConfig = setReplicaCount(apply(config, { overrides }), size, charts)
+  return requireDifferentNodes(scaledConfig, size.component, charts)
+}
+
+function setReplicaCount(
+  config: Config,
+  { component, replicaCount }: ComponentSize,
+  charts: LoadedCharts,
+): Config {
+  const edit = buildSetOrUnsetEdit(getReplicasPath(component), replicaCount)
+  return applyEditsToConfig(buildFormState(config, charts), [edit])
+}
+
+function requireDifferentNodes(config: Config, component: PodComponentId, charts: LoadedCharts): Config {
+  const state = buildFormState(config, charts)
+  const spreadQuestion = nodeSpreadQuestions[component]
+  if (spreadQuestion.read(state) === requiredSpreadAnswer) return config
+  return applyEditsToConfig(state, spreadQuestion.applyAnswer(state, requiredSpreadAnswer))
+}
+
+/**
+ * Returns the overrides with the preset's values for a component, unless its pods already need different
+ * nodes.
+ */
+function addPresetValues(config: Config, component: PodComponentId, charts: LoadedCharts): JsonObject {
+  const state = buildFormState(config, charts)
+  const hasSeveralPods = countComponentReplicas(state.view.effective, component) > 1
+  const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
+  if (spreadAnswer === requiredSpreadAnswer) return config.overrides
+
+  // A preferred spread is replaced first, or the preset would add a required one beside it.
+  const { overrides } =
+    spreadAnswer === preferredSpreadAnswer ? requireDifferentNodes(config, component, charts) : config
+  // The preset may replace container limits that the wizard has added, but not those of the user.
+  const userValues = withoutSettings(overrides, computeAddedLimits(state))
+  // The first layer keeps the order of the existing keys. The last one lets the user's values win over the
+  // preset.
+  return mergeValuesFiles([overrides, buildPresetValues(component, config), userValues])
+}
+
+/** Removes from `values` every setting that `settingsToRemove` has. */
+function withoutSettings(values: JsonObject, settingsToRemove: JsonObject): JsonObject {
+  // The difference to an empty map lists every setting as a removal.
+  const removalEdits = diffValues(settingsToRemove, {}).map(toSetOrUnsetEdit)
+  return removalEdits.reduce(applyEditToValues, values)
+}
+
+/** Returns the settings that the preset has for a component, such as resources and scheduling. */
 function buildPresetValues(component: PodComponentId, config: Config): JsonObject {
   const presetInput = buildPresetInput(config)
   if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
-  if (component === 'coredns') return { controlPlane: { coredns: buildDnsReplicas(2, presetInput) } }
-  const statefulSet = {
+  if (component === 'coredns')
+    return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
+  const statefulSet: Record<string, Json> = {
     resources: buildProductionResources(config.chart),
     scheduling: buildSpreadScheduling('vcluster', presetInput),
-    ...(readStoreId(config.overrides) === 'embedded-etcd' && {
-      persistence: buildSsdPersistence('10Gi', presetInput),
-    }),
   }
+  if (readStoreId(config.overrides) === 'embedded-etcd')
+    statefulSet['persistence'] = buildSsdPersistence('10Gi', presetInput)
   return { controlPlane: { statefulSet } }
 }
 
-const listSpreadPaths = (component: PodComponentId): readonly string[] =>
-  ['affinity.podAntiAffinity', 'topologySpreadConstraints'].map(
-    (key) => `${workloadPaths[component]}${component === 'coredns' ? '' : '.scheduling'}.${key}`,
-  )
+/**
+ * Returns the overrides without the preset's anti-affinity and topology spread, which a single pod does not
+ * need. Rules that the user wrote are kept.
+ */
+function withoutPresetSpreadRules(config: Config, component: PodComponentId): JsonObject {
+  const presetValues = buildPresetValues(component, config)
+  const schedulingPath =
+    component === 'coredns' ? workloadPaths.coredns : `${workloadPaths[component]}.scheduling`
+  let values = config.overrides
+  for (const key of ['affinity.podAntiAffinity', 'topologySpreadConstraints']) {
+    const path = `${schedulingPath}.${key}`
+    const currentRules = withoutStrictness(getDottedValue(config.overrides, path))
+    const presetRules = withoutStrictness(getDottedValue(presetValues, path))
+    if (isSameJson(currentRules, presetRules)) values = withDottedValue(values, path, undefined)
+  }
+  return values
+}
 
 /**
  * Blanks the fields that distinguish a required topology spread from a preferred one, so that the two compare
  * as equal.
  */
-const withoutStrictness = (rules: Json | undefined): Json | undefined =>
-  Array.isArray(rules)
-    ? rules.map((rule: Json) =>
-        isObject(rule) ? { ...rule, whenUnsatisfiable: null, minDomains: null } : rule,
-      )
-    : rules
-
-/**
- * Removes the wizard's anti-affinity and topology spread, which a single pod does not need. Rules that the
- * user wrote are kept.
- */
-const withoutSpreadRules = (
-  values: JsonObject,
-  component: PodComponentId,
-  presetValues: JsonObject,
-): JsonObject =>
-  listSpreadPaths(component)
-    .filter((path) =>
-      isSameJson(
-        withoutStrictness(getDottedValue(values, path)),
-        withoutStrictness(getDottedValue(presetValues, path)),
-      ),
-    )
-    .reduce((result, path) => withDottedValue(result, path, undefined), values)
-
-function withAnswer(config: Config, entry: QuestionEntry, answer: string, charts: LoadedCharts): Config {
-  const input = buildFormState(config, charts)
-  return entry.read(input) === answer ? config : applyEditsToConfig(input, entry.applyAnswer(input, answer))
-}
-
-/**
- * Sets the replicas of one component. Several replicas also get the values of "Highly available", and a
- * required anti-affinity (the answer `always`; `if-possible` is a preferred one).
- */
-function withReplicas(
-  config: Config,
-  [component, count]: readonly [PodComponentId, number],
-  charts: LoadedCharts,
-): Config {
-  const presetValues = buildPresetValues(component, config)
-  const input = buildFormState(config, charts)
-  const antiAffinity =
-    countComponentReplicas(input.view.effective, component) > 1
-      ? nodeSpreadQuestions[component].read(input)
-      : null
-  const isAlreadySpread = antiAffinity === 'always'
-  // A preferred anti-affinity is replaced first, or the preset values would add a required one beside it.
-  const { overrides } =
-    count > 1 && antiAffinity === 'if-possible'
-      ? withAnswer(config, nodeSpreadQuestions[component], 'always', charts)
-      : config
-  // Container limits that the wizard has added do not count as the user's values, so they are removed.
-  const userValues = diffValues(computeAddedLimits(input), {})
-    .map(toSetOrUnsetEdit)
-    .reduce(applyEditToValues, overrides)
-  // The user's values win, and their keys keep their order.
-  const mergedValues = isAlreadySpread ? overrides : mergeValuesFiles([overrides, presetValues, userValues])
-  const preparedConfig = apply(config, {
-    overrides: count > 1 ? mergedValues : withoutSpreadRules(overrides, component, presetValues),
-  })
-  const configWithCount = applyEditsToConfig(buildFormState(preparedConfig, charts), [
-    buildSetOrUnsetEdit(getReplicasPath(component), count),
-  ])
-  return count > 1
-    ? withAnswer(configWithCount, nodeSpreadQuestions[component], 'always', charts)
-    : configWithCount
-}
-
-/**
- * Sets the replicas of each component so that `failures` nodes may fail, and requires the replicas to run on
- * different nodes.
- */
-export const scaleToSurviveFailures = (config: Config, failures: number, charts: LoadedCharts): Config =>
-  listReplicaCounts(buildFormState(config, charts), failures).reduce(
-    (scaledConfig, replicaCount) => withReplicas(scaledConfig, replicaCount, charts),
-    config,
+function withoutStrictness(rules: Json | undefined): Json | undefined {
+  if (!Array.isArray(rules)) return rules
+  return rules.map((rule: Json) =>
+    isObject(rule) ? { ...rule, whenUnsatisfiable: null, minDomains: null } : rule,
   )
+}

@@ -18,32 +18,35 @@ import { leaderElectionFold } from './leader-election.ts'
 import { zoneSwitch } from './zones.ts'
 
 // The form of the High availability step: how many nodes or zones may fail, the replica counts, and
-// collapsible sections ("folds") for resources, leader election, disruption budgets, DNS and alerts.
+// collapsible sections for resources, leader election, disruption budgets, DNS and alerts.
 
-const statefulSet = 'controlPlane.statefulSet'
-const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
-const coredns = 'controlPlane.coredns'
+const statefulSetPath = 'controlPlane.statefulSet'
+const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const corednsPath = 'controlPlane.coredns'
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 
 /** Holds if CoreDNS runs in its own pods. */
 export const runsDnsPods: ConfigCondition = allOf(
-  whenSettingIsTrue(`${coredns}.enabled`),
-  not(whenSettingIsTrue(`${coredns}.embedded`)),
+  whenSettingIsTrue(`${corednsPath}.enabled`),
+  not(whenSettingIsTrue(`${corednsPath}.embedded`)),
 )
 
-const buildCounterRow = (field: FieldEntry, note?: FormRow['note']): FormRow => ({
-  title: field.title,
-  entries: [{ format: 'natural', hasStepper: true, ...field }],
-  ...(note && { note }),
-})
+/**
+ * Defines a row with a whole number and buttons to change it. It allows 0, unless the field has another
+ * format.
+ */
+function defineCounterRow(field: FieldEntry, note?: FormRow['note']): FormRow {
+  const row: FormRow = { title: field.title, entries: [{ format: 'natural', hasStepper: true, ...field }] }
+  return note ? { ...row, note } : row
+}
 
 const describeQuorum = (members: number): string | null =>
   members > 1 ? t`${computeQuorum(members)} of ${members} members must run.` : null
 
 const replicaRows: readonly FormRow[] = [
-  buildCounterRow(
+  defineCounterRow(
     {
-      path: `${statefulSet}.highAvailability.replicas`,
+      path: `${statefulSetPath}.highAvailability.replicas`,
       title: 'Control-plane replicas',
       help: 'All replicas serve the API.',
     },
@@ -56,9 +59,9 @@ const replicaRows: readonly FormRow[] = [
       return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to keep it up.`
     },
   ),
-  buildCounterRow(
+  defineCounterRow(
     {
-      path: `${etcd}.highAvailability.replicas`,
+      path: `${etcdStatefulSetPath}.highAvailability.replicas`,
       title: 'etcd members',
       help: 'Cannot be changed later.',
       format: 'positive',
@@ -66,8 +69,8 @@ const replicaRows: readonly FormRow[] = [
     },
     (_, { effective }) => describeQuorum(countComponentReplicas(effective, 'etcd')),
   ),
-  buildCounterRow({
-    path: `${coredns}.deployment.replicas`,
+  defineCounterRow({
+    path: `${corednsPath}.deployment.replicas`,
     title: 'CoreDNS replicas',
     help: 'One is enough to resolve names.',
     when: runsDnsPods,
@@ -81,7 +84,7 @@ const defineQuantityField = (path: string, title: string, help: string): FieldEn
   format: 'quantity',
 })
 
-const buildResourceRow = (id: string, title: string, path: string, when: ConfigCondition): FormTableRow => ({
+const defineResourceRow = (id: string, title: string, path: string, when: ConfigCondition): FormTableRow => ({
   id,
   title,
   when,
@@ -113,7 +116,7 @@ const roundToHundredths = (amount: number): number => Math.round(amount * 100) /
 
 const bytesPerGi = 2 ** 30
 
-const resourcesFold: CollapsibleSection = {
+const resourcesSection: CollapsibleSection = {
   title: 'CPU and memory',
   summarise: (_, { manifests, effective }) => {
     const { cpu, memory } = computeFootprint(manifests, effective)
@@ -128,19 +131,19 @@ const resourcesFold: CollapsibleSection = {
       { id: 'memory', title: 'Memory', note: 'request, limit' },
     ],
     rows: [
-      buildResourceRow('controlPlane', 'Control plane', `${statefulSet}.resources`, always),
-      buildResourceRow('etcd', 'etcd', `${etcd}.resources`, hasEtcdPods),
-      buildResourceRow('coredns', 'CoreDNS', `${coredns}.deployment.resources`, runsDnsPods),
+      defineResourceRow('controlPlane', 'Control plane', `${statefulSetPath}.resources`, always),
+      defineResourceRow('etcd', 'etcd', `${etcdStatefulSetPath}.resources`, hasEtcdPods),
+      defineResourceRow('coredns', 'CoreDNS', `${corednsPath}.deployment.resources`, runsDnsPods),
     ],
   },
   entries: [
     defineQuantityField(
-      `${statefulSet}.resources.requests.ephemeral-storage`,
+      `${statefulSetPath}.resources.requests.ephemeral-storage`,
       'Ephemeral storage request',
       'If too low, the pod is evicted when the disk fills up.',
     ),
     defineQuantityField(
-      `${statefulSet}.resources.limits.ephemeral-storage`,
+      `${statefulSetPath}.resources.limits.ephemeral-storage`,
       'Ephemeral storage limit',
       'The pod is evicted if it exceeds this limit.',
     ),
@@ -149,19 +152,19 @@ const resourcesFold: CollapsibleSection = {
 
 const usesChartBudget = whenSettingIsTrue(`${budgetPath}.enabled`)
 
-const budgetsFold: CollapsibleSection = {
+const budgetsSection: CollapsibleSection = {
   title: 'Pod disruption budgets',
   summarise: (config, view) => {
     if (!hasBudgets(view.effective)) return t`none`
-    const [minAvailable = '', maxUnavailable = ''] = ['minAvailable', 'maxUnavailable'].map((key) =>
-      usesChartBudget(config, view)
-        ? toTextOrFallback(getDottedValue(view.effective, `${budgetPath}.${key}`), '')
-        : '',
-    )
+    // The budgets that the wizard writes as manifests always allow one unavailable pod.
+    if (!usesChartBudget(config, view)) return t`one pod at a time`
+    const readThreshold = (key: string) =>
+      toTextOrFallback(getDottedValue(view.effective, `${budgetPath}.${key}`), '')
+    const minAvailable = readThreshold('minAvailable')
     if (minAvailable !== '') return t`at least ${minAvailable} available`
-    return maxUnavailable === '' || maxUnavailable === '1'
-      ? t`one pod at a time`
-      : t`at most ${maxUnavailable} unavailable`
+    const maxUnavailable = readThreshold('maxUnavailable')
+    const allowsOnePod = maxUnavailable === '' || maxUnavailable === '1'
+    return allowsOnePod ? t`one pod at a time` : t`at most ${maxUnavailable} unavailable`
   },
   entries: [
     budgetSwitch,
@@ -190,7 +193,7 @@ const budgetsFold: CollapsibleSection = {
   ],
 }
 
-const hostManifestsFold: CollapsibleSection = {
+const hostManifestsSection: CollapsibleSection = {
   title: 'Host manifests as YAML',
   summarise: (_, { manifests }) => {
     const count = manifests.filter(
@@ -210,25 +213,27 @@ const hostManifestsFold: CollapsibleSection = {
   ],
 }
 
-const dnsFold: CollapsibleSection = {
+const dnsSection: CollapsibleSection = {
   title: 'Where CoreDNS runs',
   summarise: (config, view) => {
     if (runsDnsPods(config, view)) return t`in its own pods`
-    return whenSettingIsTrue(`${coredns}.enabled`)(config, view) ? t`in the control plane` : t`not deployed`
+    return whenSettingIsTrue(`${corednsPath}.enabled`)(config, view)
+      ? t`in the control plane`
+      : t`not deployed`
   },
   entries: [
-    { path: `${coredns}.enabled`, title: 'CoreDNS', help: 'Resolves names inside the virtual cluster.' },
+    { path: `${corednsPath}.enabled`, title: 'CoreDNS', help: 'Resolves names inside the virtual cluster.' },
     {
-      path: `${coredns}.embedded`,
+      path: `${corednsPath}.embedded`,
       title: 'CoreDNS inside the control plane',
       help: 'No separate pods. Needs vCluster Platform.',
-      when: whenSettingIsTrue(`${coredns}.enabled`),
+      when: whenSettingIsTrue(`${corednsPath}.enabled`),
     },
     {
-      path: `${coredns}.overwriteConfig`,
+      path: `${corednsPath}.overwriteConfig`,
       title: 'Custom Corefile',
       help: 'Replaces the generated Corefile. Keep port 1053.',
-      when: whenSettingIsTrue(`${coredns}.enabled`),
+      when: whenSettingIsTrue(`${corednsPath}.enabled`),
     },
   ],
 }
@@ -244,12 +249,12 @@ export const highAvailabilityStep: Step = {
       title: 'Details',
       isTitleHidden: true,
       collapsibleSections: [
-        resourcesFold,
+        resourcesSection,
         leaderElectionFold,
-        budgetsFold,
-        dnsFold,
+        budgetsSection,
+        dnsSection,
         alertsFold,
-        hostManifestsFold,
+        hostManifestsSection,
       ],
     },
   ],

@@ -7,32 +7,28 @@ import {
 import { requiredZoneCount, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { workloadPaths, type PodComponentId } from '../../form/components.ts'
-import type { QuestionEntry, ConfigCondition } from '../../form/step.ts'
+import type { QuestionEntry, ConfigCondition, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
-import { defineSpreadQuestion } from '../scheduling/anti-affinity.ts'
-import type { Config } from '../../../core/config.ts'
+import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
+import type { Config, Edit } from '../../../core/config.ts'
 
 // The switch "Also survive the failure of a zone". It requires the pods of the control plane, etcd and
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.
 
+const questionId = 'zone-failure'
+
 /**
- * The constraint for a required zone spread. It needs no `matchLabelKeys`: with `minDomains: 3`, a second
- * CoreDNS pod in one zone takes 4 pods in total, and a rolling update has only 3. The default node inclusion
- * policies count the zones of all selected nodes, including failed ones.
+ * The constraint for a required zone spread.
+ *
+ * It needs no `matchLabelKeys` to keep a rolling update from putting both CoreDNS pods into one zone. With
+ * `minDomains: 3`, a zone gets a second pod only when each of the 3 zones has one. That would take 4 pods,
+ * and the update has only 3 at a time.
+ *
+ * The default node inclusion policies count the zones of all selected nodes, including failed ones.
  */
 const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
 
-/** `app` is the label that selects the pods; null for CoreDNS, which has other labels. */
-const defineZoneSpread = (app: string | null, schedulingPath: string): QuestionEntry =>
-  defineSpreadQuestion({
-    choice: 'zone-failure',
-    app,
-    path: `${schedulingPath}.topologySpreadConstraints`,
-    over: 'zones',
-    help: '',
-    required: requiredConstraint,
-  })
-
+/** The switch uses these questions to build its edits. They are never shown, so they have no help text. */
 const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineZoneSpread('vcluster', `${workloadPaths.controlPlane}.scheduling`),
   etcd: defineZoneSpread('vcluster-etcd', `${workloadPaths.etcd}.scheduling`),
@@ -40,48 +36,71 @@ const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
 }
 
 /**
+ * Holds if the scheduling rules keep enough pods outside every zone, and nothing else stands in the way, such
+ * as a host cluster with too few zones.
+ */
+const isZoneSwitchOn: ConfigCondition = (config, view) => {
+  const installation = modelInstallation(config, view)
+  const arePodsSpread = installation !== null && survivesZone(installation)
+  return arePodsSpread && explainZoneObstacle(config, view) === null
+}
+
+export const zoneSwitch = defineSwitch(
+  {
+    questionId,
+    // Findings about these paths would be shown at the switch. It shows none.
+    paths: [],
+    dependsOnPaths: ['controlPlane.backingStore'],
+    title: 'Also survive the failure of a zone',
+    help: 'Needs nodes in 3 zones. Existing volumes do not move.',
+    explainUnavailable: explainZoneObstacle,
+    // This continues a text such as "One node may fail".
+    describeForStepList: ({ config, view }) => (isZoneSwitchOn(config, view) ? t`or a zone` : ''),
+  },
+  isZoneSwitchOn,
+  buildZoneSwitchEdits,
+)
+
+/** `appLabel` selects the pods. It is null for CoreDNS, which has other labels. */
+function defineZoneSpread(appLabel: string | null, schedulingPath: string): QuestionEntry {
+  return defineSpreadQuestion({
+    choice: questionId,
+    app: appLabel,
+    path: `${schedulingPath}.topologySpreadConstraints`,
+    over: 'zones',
+    help: '',
+    required: requiredConstraint,
+  })
+}
+
+function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  const installation = modelInstallation(state.config, state.view)
+  if (!installation) return []
+  const spreadAnswer = isOn ? 'always' : 'if-possible'
+  return listVitalWorkloads(installation).flatMap(({ component }) =>
+    zoneSpreadQuestions[component].applyAnswer(state, spreadAnswer),
+  )
+}
+
+/**
  * Explains why an even spread over 3 zones cannot survive a zone failure, for example with one replica or 4
  * etcd members. Returns null if it can.
  */
-function findObstacle(config: Config, view: DerivedView): string | null {
+function explainZoneObstacle(config: Config, view: DerivedView): string | null {
   const installation = modelInstallation(config, view)
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
-  if ((config.cluster.zones ?? requiredZoneCount) < requiredZoneCount)
-    return t`Needs a host cluster with 3 zones.`
+  // An unknown number of zones counts as enough.
+  const hostZoneCount = config.cluster.zones ?? requiredZoneCount
+  if (hostZoneCount < requiredZoneCount) return t`Needs a host cluster with 3 zones.`
   const vulnerableWorkload = listVitalWorkloads(installation).find((workload) => {
     const podsInFullestZone = Math.ceil(workload.replicaCount / requiredZoneCount)
     return workload.replicaCount - podsInFullestZone < countPodsNeededForApi(workload)
   })
   if (!vulnerableWorkload) return null
-  if (vulnerableWorkload.storesClusterData)
-    return t`Needs 3 or 5 etcd members, so that two zones have a majority.`
+  const runsEtcd = vulnerableWorkload.storesClusterData
+  if (runsEtcd) return t`Needs 3 or 5 etcd members, so that two zones have a majority.`
   return vulnerableWorkload.component === 'coredns'
     ? t`Needs at least 2 CoreDNS replicas.`
     : t`Needs at least 2 control-plane replicas.`
 }
-
-const survivesZoneFailure: ConfigCondition = (config, view) => {
-  const installation = modelInstallation(config, view)
-  return installation !== null && survivesZone(installation) && findObstacle(config, view) === null
-}
-
-export const zoneSwitch = defineSwitch(
-  {
-    questionId: 'zone-failure',
-    paths: [],
-    dependsOnPaths: ['controlPlane.backingStore'],
-    title: 'Also survive the failure of a zone',
-    help: 'Needs nodes in 3 zones. Existing volumes do not move.',
-    explainUnavailable: findObstacle,
-    describeForStepList: ({ config, view }) => (survivesZoneFailure(config, view) ? t`or a zone` : ''),
-  },
-  survivesZoneFailure,
-  (input, isOn) => {
-    const installation = modelInstallation(input.config, input.view)
-    const workloads = installation ? listVitalWorkloads(installation) : []
-    return workloads.flatMap(({ component }) =>
-      zoneSpreadQuestions[component].applyAnswer(input, isOn ? 'always' : 'if-possible'),
-    )
-  },
-)

@@ -1,5 +1,6 @@
 import {
   buildQuestionFromEntry,
+  type LoadedCharts,
   type Question,
   buildFormState,
   applyEditsToConfig,
@@ -24,57 +25,72 @@ import type { Config } from '../../../core/config.ts'
 // features that would let tenants bypass them.
 
 /**
- * The quota comes late in this list, because once it is on, each further answer renders the chart to size it.
+ * The questions in the order in which they are answered. While the quota is on, every answer renders the
+ * chart to compute how large the quota must be. That is slow, so the quota comes late.
  */
 const isolationQuestions = [
   // The empty answer means no Pod Security level.
-  { entry: securityQuestion, hardenedAnswer: 'restricted', defaultAnswer: '' },
-  { entry: networkSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
-  { entry: internetSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
-  { entry: kubeletSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
-  { entry: tokenSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
-  { entry: quotaSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
-  { entry: limitsSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: securityQuestion, hardenedAnswer: 'restricted', defaultAnswer: '' },
+  { question: networkSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: internetSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
+  { question: kubeletSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
+  { question: tokenSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: quotaSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: limitsSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
 ] as const
-
-/**
- * Returns the switch for a section of the values. Turning a section off through its switch saves its
- * settings, so that they can be restored. Without a dedicated switch, the ID of the one in the table of
- * synced kinds is used.
- */
-function findSectionSwitch(section: string): QuestionEntry {
-  const path = `${section}.enabled`
-  return (
-    [volumeSwitch, kubeVirtSwitch].find(({ paths }) => paths.includes(path)) ??
-    defineFeatureSwitch({
-      questionId: `synced/${path}`,
-      title: '',
-      help: '',
-      valuesWhenOn: { [path]: true },
-      pathsRemovedWhenOff: [section],
-    })
-  )
-}
 
 export const hardeningQuestion: Question = {
   id: 'hardening',
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),
   applyAnswer: ({ config, view }, answer, charts) => {
-    const giveAnswer = (baseConfig: Config, entry: QuestionEntry, value: string) =>
-      changeAnswer(baseConfig, buildQuestionFromEntry(entry), value, charts)
-
-    let newConfig = config
-    if (answer === 'off') {
-      for (const { entry, defaultAnswer } of isolationQuestions.toReversed())
-        newConfig = giveAnswer(newConfig, entry, defaultAnswer)
-      return newConfig
-    }
-
-    for (const section of listEnabledBypasses(view))
-      newConfig = giveAnswer(newConfig, findSectionSwitch(section), 'off')
-    for (const { entry, hardenedAnswer } of isolationQuestions)
-      newConfig = giveAnswer(newConfig, entry, hardenedAnswer)
-    const hardenedInput = buildFormState(newConfig, charts)
-    return applyEditsToConfig(hardenedInput, buildHideNodeImagesEdits(hardenedInput.view))
+    if (answer === 'off') return restoreDefaultAnswers(config, charts)
+    const configWithoutBypasses = turnOffFeatures(config, listEnabledBypasses(view), charts)
+    const hardenedConfig = giveHardenedAnswers(configWithoutBypasses, charts)
+    const hardenedState = buildFormState(hardenedConfig, charts)
+    return applyEditsToConfig(hardenedState, buildHideNodeImagesEdits(hardenedState.view))
   },
+}
+
+function giveHardenedAnswers(oldConfig: Config, charts: LoadedCharts): Config {
+  let config = oldConfig
+  for (const { question, hardenedAnswer } of isolationQuestions) {
+    config = changeAnswer(config, buildQuestionFromEntry(question), hardenedAnswer, charts)
+  }
+  return config
+}
+
+/** Undoes the hardened answers from last to first, which also turns the slow quota off early. */
+function restoreDefaultAnswers(oldConfig: Config, charts: LoadedCharts): Config {
+  let config = oldConfig
+  for (const { question, defaultAnswer } of isolationQuestions.toReversed()) {
+    config = changeAnswer(config, buildQuestionFromEntry(question), defaultAnswer, charts)
+  }
+  return config
+}
+
+/**
+ * Turns features off through their switches, because that saves their settings so that they can be restored.
+ */
+function turnOffFeatures(oldConfig: Config, featurePaths: readonly string[], charts: LoadedCharts): Config {
+  let config = oldConfig
+  for (const featurePath of featurePaths) {
+    config = changeAnswer(config, buildQuestionFromEntry(getFeatureSwitch(featurePath)), 'off', charts)
+  }
+  return config
+}
+
+/** Returns the switch for a feature such as `sync.toHost.priorityClasses`. */
+function getFeatureSwitch(featurePath: string): QuestionEntry {
+  const enabledPath = `${featurePath}.enabled`
+  const dedicatedSwitch = [volumeSwitch, kubeVirtSwitch].find(({ paths }) => paths.includes(enabledPath))
+  if (dedicatedSwitch) return dedicatedSwitch
+  // The form shows the other features in its table of synced kinds. This stand-in is never shown, so it needs
+  // no texts. It has the same ID as the switch in that table, which can therefore restore the saved settings.
+  return defineFeatureSwitch({
+    questionId: `synced/${enabledPath}`,
+    title: '',
+    help: '',
+    valuesWhenOn: { [enabledPath]: true },
+    pathsRemovedWhenOff: [featurePath],
+  })
 }

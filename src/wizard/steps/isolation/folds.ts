@@ -1,34 +1,43 @@
 import { beforeVersion, sinceVersion } from '../../form/conditions.ts'
-import { defineField } from '../../form/field.ts'
 import { networkPolicyPath } from './network.ts'
 import { quotaAmountsPath } from './quota.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota, limitRangePath } from './policies.ts'
 import type { FieldEntry, FormRow } from '../../form/step.ts'
 
-// The collapsible sections ("folds") of the Isolation step, which show the quota, the LimitRange and the
-// network rules in full.
-//
-// `defineField` takes the path, the title, the help, an example, and the condition under which the field is
-// shown. `side` is the key of a rule's peers: `from` or `to`.
+// The collapsible sections of the Isolation step, which show the quota, the LimitRange and the network rules
+// in full.
 
 const defineEphemeralStorageField = (key: string, title: string): FieldEntry => ({
-  ...defineField(`${limitRangePath}.${key}.ephemeral-storage`, title, '', undefined, hasLimits),
+  path: `${limitRangePath}.${key}.ephemeral-storage`,
+  title,
+  help: '',
+  when: hasLimits,
   format: 'quantity',
 })
 
-const buildExampleRule = (side: string): string =>
-  `- ${side}:\n    - ipBlock:\n        cidr: 10.1.0.0/16\n  ports:\n    - port: 5432`
+const buildExampleRule = (peersKey: 'from' | 'to'): string =>
+  `- ${peersKey}:\n    - ipBlock:\n        cidr: 10.1.0.0/16\n  ports:\n    - port: 5432`
 
-const defineRulesField = (key: string, title: string, help: string, side: string): FieldEntry =>
-  defineField(`${networkPolicyPath}.${key}`, title, help, buildExampleRule(side))
+const defineIngressRulesField = (key: string, title: string, help = ''): FieldEntry => ({
+  path: `${networkPolicyPath}.${key}`,
+  title,
+  help,
+  example: buildExampleRule('from'),
+})
 
-const defineBlockedRangesField = (key: string, title: string): FieldEntry =>
-  defineField(
-    `${networkPolicyPath}.${key}.except`,
-    title,
-    'Workloads cannot reach these addresses.',
-    '- 10.0.0.0/8',
-  )
+const defineEgressRulesField = (key: string, title: string, help = ''): FieldEntry => ({
+  path: `${networkPolicyPath}.${key}`,
+  title,
+  help,
+  example: buildExampleRule('to'),
+})
+
+const defineBlockedRangesField = (key: string, title: string): FieldEntry => ({
+  path: `${networkPolicyPath}.${key}.except`,
+  title,
+  help: 'Workloads cannot reach these addresses.',
+  example: '- 10.0.0.0/8',
+})
 
 const ingressHelp = 'Includes the namespaces of "Allow from".'
 const egressHelp = 'Includes the namespaces of "Allow to".'
@@ -38,41 +47,41 @@ export const isolationFolds: readonly FormRow[] = [
     title: 'All quotas and limits',
     when: (config, view) => hasQuota(config, view) || hasLimits(config, view),
     entries: [
-      defineField(
-        quotaAmountsPath,
-        'Quota amounts',
-        'Merged with the default quota of the chart.',
-        'count/secrets: 200',
-        hasQuota,
-      ),
+      {
+        path: quotaAmountsPath,
+        title: 'Quota amounts',
+        help: 'Merged with the default quota of the chart.',
+        example: 'count/secrets: 200',
+        when: hasQuota,
+      },
       defineEphemeralStorageField('defaultRequest', 'Default ephemeral storage request'),
       defineEphemeralStorageField('default', 'Default ephemeral storage limit'),
-      defineField(
-        `${limitRangePath}.min`,
-        'Minimum per container',
-        'Also applies to the control plane.',
-        'cpu: 10m',
-        hasLimits,
-      ),
-      defineField(
-        `${limitRangePath}.max`,
-        'Maximum per container',
-        'Also applies to the control plane.',
-        'cpu: 8',
-        hasLimits,
-      ),
+      {
+        path: `${limitRangePath}.min`,
+        title: 'Minimum per container',
+        help: 'Also applies to the control plane.',
+        example: 'cpu: 10m',
+        when: hasLimits,
+      },
+      {
+        path: `${limitRangePath}.max`,
+        title: 'Maximum per container',
+        help: 'Also applies to the control plane.',
+        example: 'cpu: 8',
+        when: hasLimits,
+      },
     ],
   },
   {
     title: 'All network rules',
     when: hasNetworkIsolation,
     entries: [
-      defineRulesField('workload.ingress', 'Workload ingress rules', ingressHelp, 'from'),
-      defineRulesField('workload.egress', 'Workload egress rules', egressHelp, 'to'),
-      defineRulesField('extraWorkloadRules', 'Extra workload rules', egressHelp, 'to'),
-      defineRulesField('controlPlane.ingress', 'Control-plane ingress rules', '', 'from'),
-      defineRulesField('controlPlane.egress', 'Control-plane egress rules', '', 'to'),
-      defineRulesField('extraControlPlaneRules', 'Extra control-plane rules', '', 'to'),
+      defineIngressRulesField('workload.ingress', 'Workload ingress rules', ingressHelp),
+      defineEgressRulesField('workload.egress', 'Workload egress rules', egressHelp),
+      defineEgressRulesField('extraWorkloadRules', 'Extra workload rules', egressHelp),
+      defineIngressRulesField('controlPlane.ingress', 'Control-plane ingress rules'),
+      defineEgressRulesField('controlPlane.egress', 'Control-plane egress rules'),
+      defineEgressRulesField('extraControlPlaneRules', 'Extra control-plane rules'),
       {
         ...defineBlockedRangesField('workload.publicEgress', 'Blocked address ranges'),
         when: sinceVersion('0.31'),

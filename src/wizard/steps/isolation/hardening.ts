@@ -8,26 +8,39 @@ import { networkPolicyPath } from './network.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota, readPodSecurityLevel } from './policies.ts'
 import type { Edit } from '../../../core/config.ts'
 
-// Three switches that harden a virtual cluster on shared nodes, in addition to the quota, Pod Security and
-// network policies: internet access, kubelet metrics and tokens in Secrets.
-// Source: vcluster-docs 0.37, security/shared-nodes-hardening.mdx.
+// Three switches that harden a virtual cluster on shared nodes: internet access, kubelet metrics and tokens
+// in Secrets. This file also checks whether a cluster is fully hardened, which includes the quota, Pod
+// Security and network policies. Source: vcluster-docs 0.37, security/shared-nodes-hardening.mdx.
+
+/** How a chart configures the egress rule that lets workloads reach the internet. */
+interface InternetEgress {
+  readonly path: string
+  /** The value at `path` that blocks the internet. */
+  readonly blockingValue: JsonObject
+}
 
 const publicEgressPath = `${networkPolicyPath}.workload.publicEgress`
 const legacyEgressPath = `${networkPolicyPath}.outgoingConnections.ipBlock`
 
-const getEgressPath = (chart: string): string =>
-  isAtLeast(chart, '0.31') ? publicEgressPath : legacyEgressPath
+function getInternetEgress(chartMinor: string): InternetEgress {
+  if (isAtLeast(chartMinor, '0.31')) return { path: publicEgressPath, blockingValue: { enabled: false } }
+  // Older charts cannot leave the rule out, so it gets a range without addresses. Its exceptions are emptied,
+  // because Kubernetes rejects those outside the range.
+  return { path: legacyEgressPath, blockingValue: { cidr: unreachableCidr, except: [] } }
+}
 
-/**
- * Returns the settings that block the internet. Before 0.31, the egress rule cannot be left out, so it gets a
- * range without addresses. Its exceptions are emptied, because Kubernetes rejects those outside the range.
- */
-const buildClosedEgress = (chart: string): JsonObject =>
-  isAtLeast(chart, '0.31') ? { enabled: false } : { cidr: unreachableCidr, except: [] }
+const hasInternetAccess: ConfigCondition = ({ chart }, { effective }) => {
+  const { path } = getInternetEgress(chart)
+  const isRuleDisabled = getDottedValue(effective, `${path}.enabled`) === false
+  const isRangeEmpty = getDottedValue(effective, `${path}.cidr`) === unreachableCidr
+  return !isRuleDisabled && !isRangeEmpty
+}
 
-const hasInternet: ConfigCondition = ({ chart }, { effective }) =>
-  getDottedValue(effective, `${getEgressPath(chart)}.enabled`) !== false &&
-  getDottedValue(effective, `${getEgressPath(chart)}.cidr`) !== unreachableCidr
+/** Turning the switch on unsets the rule, because the chart allows internet access by default. */
+function buildInternetSwitchEdits({ config }: FormState, isOn: boolean): readonly Edit[] {
+  const { path, blockingValue } = getInternetEgress(config.chart)
+  return [buildSetOrUnsetEdit(path, isOn ? undefined : blockingValue)]
+}
 
 export const internetSwitch = defineSwitch(
   {
@@ -37,24 +50,36 @@ export const internetSwitch = defineSwitch(
     help: 'Lets workloads reach public addresses.',
     when: allOf(syncsWorkloadsToHost, hasNetworkIsolation),
   },
-  hasInternet,
-  ({ config: { chart } }, isOn) => [
-    buildSetOrUnsetEdit(getEgressPath(chart), isOn ? undefined : buildClosedEgress(chart)),
-  ],
+  hasInternetAccess,
+  buildInternetSwitchEdits,
 )
 
+/**
+ * Keeps the internet blocked when the user switches to a chart that has another setting for it. This set-up
+ * owns no paths, because that of network isolation owns the whole network policy.
+ */
 export const internetAccessSetUp: SetUp = {
   question: internetSwitch,
-  // If internet access is off, keep it off when the user switches to a chart that has another setting for it.
-  updateAfterChange: (before, { config: { chart, overrides } }) =>
-    getEgressPath(before.config.chart) === getEgressPath(chart) || hasInternet(before.config, before.view)
-      ? overrides
-      : withDottedValue(overrides, getEgressPath(chart), buildClosedEgress(chart)),
+  updateAfterChange: (before, after) => {
+    const { path, blockingValue } = getInternetEgress(after.config.chart)
+    const hasSettingMoved = path !== getInternetEgress(before.config.chart).path
+    const shouldBlockAgain = hasSettingMoved && !hasInternetAccess(before.config, before.view)
+    return shouldBlockAgain
+      ? withDottedValue(after.config.overrides, path, blockingValue)
+      : after.config.overrides
+  },
 }
 
 const kubeletProxyPaths = ['byHostname', 'byIP'].map((key) => `networking.advanced.proxyKubelets.${key}`)
 const syncedNodesPath = 'sync.fromHost.nodes'
 const clearImageStatusPath = `${syncedNodesPath}.clearImageStatus`
+
+const hasKubeletProxy: ConfigCondition = (_, { effective }) =>
+  kubeletProxyPaths.some((path) => getDottedValue(effective, path) !== false)
+
+/** Turning the switch on unsets both proxies, because they are on by default. */
+const buildKubeletSwitchEdits = (_: FormState, isOn: boolean): readonly Edit[] =>
+  kubeletProxyPaths.map((path) => buildSetOrUnsetEdit(path, isOn ? undefined : false))
 
 export const kubeletSwitch = defineSwitch(
   {
@@ -63,32 +88,33 @@ export const kubeletSwitch = defineSwitch(
     title: 'Kubelet metrics',
     help: 'Lets tenants scrape the kubelets of shared nodes.',
   },
-  (_, { effective }) => kubeletProxyPaths.some((path) => getDottedValue(effective, path) !== false),
-  (_, isOn) => kubeletProxyPaths.map((path) => buildSetOrUnsetEdit(path, isOn ? undefined : false)),
+  hasKubeletProxy,
+  buildKubeletSwitchEdits,
 )
 
-/**
- * Checks whether real nodes are synced while kubelet metrics are off. The status of a real node lists the
- * images of all tenants.
- */
-const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
-  !kubeletSwitch.isActive(config, view) &&
-  getDottedValue(view.effective, `${syncedNodesPath}.enabled`) === true
+const syncsRealNodes = ({ effective }: DerivedView): boolean =>
+  getDottedValue(effective, `${syncedNodesPath}.enabled`) === true
 
-/** When it becomes necessary, hides the images in the status of nodes, unless the user has set that. */
+/** The status of a real node lists the images of all tenants, unless it is cleared. */
+const areNodeImagesVisible = (view: DerivedView): boolean =>
+  syncsRealNodes(view) && getDottedValue(view.effective, clearImageStatusPath) !== true
+
+const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
+  !hasKubeletProxy(config, view) && syncsRealNodes(view)
+
+/**
+ * Hides the images of nodes as soon as real nodes are synced while kubelet metrics are off. A value that the
+ * user has set for `clearImageStatus` stays.
+ */
 export const kubeletMetricsSetUp: SetUp = {
   question: kubeletSwitch,
   ownedPaths: kubeletProxyPaths,
   updateAfterChange: (before, after) => {
     const { overrides } = after.config
-    const becomesNecessary = shouldHideNodeImages(after) && !shouldHideNodeImages(before)
-    return becomesNecessary
-      ? withDottedValue(
-          overrides,
-          clearImageStatusPath,
-          getDottedValue(overrides, clearImageStatusPath) ?? true,
-        )
-      : overrides
+    const shouldStartHiding = shouldHideNodeImages(after) && !shouldHideNodeImages(before)
+    if (!shouldStartHiding) return overrides
+    const userValue = getDottedValue(overrides, clearImageStatusPath)
+    return withDottedValue(overrides, clearImageStatusPath, userValue ?? true)
   },
 }
 
@@ -104,15 +130,16 @@ export const tokenSwitch = defineFeatureSwitch({
 export const tokenSecretsSetUp: SetUp = { question: tokenSwitch, ownedPaths: [tokenSecretsPath] }
 
 /** Returns the strict values of the three switches above. */
-export function buildHardenedValues(chart: string): JsonObject {
-  let values = withDottedValue({}, getEgressPath(chart), buildClosedEgress(chart))
+export function buildHardenedValues(chartMinor: string): JsonObject {
+  const internetEgress = getInternetEgress(chartMinor)
+  let values = withDottedValue({}, internetEgress.path, internetEgress.blockingValue)
   values = withDottedValue(values, tokenSecretsPath, true)
   for (const path of kubeletProxyPaths) values = withDottedValue(values, path, false)
   return values
 }
 
 /** Features with which tenants get past the quota, Pod Security or the network policies. */
-const bypassSections = [
+const bypassFeaturePaths = [
   'sync.toHost.namespaces',
   'experimental.multiNamespaceMode',
   'sync.toHost.persistentVolumes',
@@ -121,22 +148,19 @@ const bypassSections = [
   'integrations.kubeVirt',
 ]
 
-/** Lists the sections of those features that are on. */
+/** Lists the paths of the bypass features that are on. */
 export const listEnabledBypasses = ({ effective }: DerivedView): readonly string[] =>
-  bypassSections.filter((path) => getDottedValue(effective, `${path}.enabled`) === true)
+  bypassFeaturePaths.filter((path) => getDottedValue(effective, `${path}.enabled`) === true)
 
 /** Returns the edits that hide the images in the status of real nodes, if they are still visible. */
-export const buildHideNodeImagesEdits = ({ effective }: DerivedView): readonly Edit[] =>
-  getDottedValue(effective, `${syncedNodesPath}.enabled`) === true &&
-  getDottedValue(effective, clearImageStatusPath) !== true
-    ? [buildSetOrUnsetEdit(clearImageStatusPath, true)]
-    : []
+export const buildHideNodeImagesEdits = (view: DerivedView): readonly Edit[] =>
+  areNodeImagesVisible(view) ? [buildSetOrUnsetEdit(clearImageStatusPath, true)] : []
 
 /** Holds if every isolation setting has its strict value. */
 export const isHardened: ConfigCondition = (config, view) => {
   if (readPodSecurityLevel(view) !== 'restricted') return false
   const protections = [hasQuota, hasLimits, hasNetworkIsolation, tokenSwitch.isActive]
   if (!protections.every((isEnabled) => isEnabled(config, view))) return false
-  if (internetSwitch.isActive(config, view) || kubeletSwitch.isActive(config, view)) return false
-  return listEnabledBypasses(view).length === 0 && buildHideNodeImagesEdits(view).length === 0
+  if (hasInternetAccess(config, view) || hasKubeletProxy(config, view)) return false
+  return listEnabledBypasses(view).length === 0 && !areNodeImagesVisible(view)
 }

@@ -1,11 +1,13 @@
-import { asMap, isSameJson, type JsonObject, type DerivedView } from '../../../core/index.ts'
+import { asMap, type JsonObject, type DerivedView, type Path } from '../../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import {
-  getNetworkRulePaths,
-  listRequiredNetworkItems,
+  listRequiredNetworkLists,
   networkPolicyPath,
-  withRequiredNetworkItems,
+  networkRuleListPaths,
+  type RequiredNetworkList,
+  updateRequiredNetworkList,
 } from './network.ts'
+import { buildControlPlaneLimits } from './control-plane-limits.ts'
 import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { keepValuesUpdated } from '../../set-ups/keep-updated.ts'
@@ -13,33 +15,23 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 import { differsFromStart } from '../start/origin.ts'
 import {
   computeNodeServiceShare,
-  buildControlPlaneLimits,
   computeControlPlaneShare,
   computeNodePortShare,
   buildRaisedQuota,
 } from './quota.ts'
 import type { Edit } from '../../../core/config.ts'
 
-// The switches for the quota, the default limits (LimitRange) and network isolation. Each has a set-up, whose
-// `needs` function keeps the policy up to date when other settings change.
+// The switches for three policies: the ResourceQuota, the LimitRange (default requests and limits of
+// containers) and network isolation. Each has a set-up, which keeps the policy up to date when other settings
+// change.
 
 const quotaPath = 'policies.resourceQuota'
 export const limitRangePath = 'policies.limitRange'
 export const podSecurityPath = 'policies.podSecurityStandard'
 
-/** The chart creates the quota and the LimitRange if either is enabled, unless it is disabled itself. */
-function isCreated(values: JsonObject, policy: string): boolean {
-  // `enabled` may be a boolean or a text, so both `true` and `"true"` count.
-  const readEnabledAsJson = (path: string): string =>
-    JSON.stringify(getDottedValue(values, `${path}.enabled`) ?? null)
-  return (
-    [quotaPath, limitRangePath].some((path) => /^"?true"?$/.test(readEnabledAsJson(path))) &&
-    !readEnabledAsJson(policy).includes('false')
-  )
-}
-
-export const hasQuota: ConfigCondition = (_, { effective }) => isCreated(effective, quotaPath)
-export const hasLimits: ConfigCondition = (_, { effective }) => isCreated(effective, limitRangePath)
+export const hasQuota: ConfigCondition = (_, { effective }) => doesChartCreatePolicy(effective, quotaPath)
+export const hasLimits: ConfigCondition = (_, { effective }) =>
+  doesChartCreatePolicy(effective, limitRangePath)
 export const hasNetworkIsolation: ConfigCondition = (_, { effective }) =>
   getDottedValue(effective, `${networkPolicyPath}.enabled`) === true
 
@@ -49,20 +41,6 @@ export function readPodSecurityLevel({ effective }: DerivedView): 'baseline' | '
   return level === 'baseline' || level === 'restricted' ? level : null
 }
 
-const hasOptions = (overrides: JsonObject, policy: string): boolean =>
-  Object.keys(asMap(getDottedValue(overrides, policy))).some((key) => key !== 'enabled')
-
-/**
- * Returns the edit that removes a policy. While the other policy is on, it must be disabled explicitly, or
- * the chart would create it too.
- */
-const buildSwitchOffEdit = (policy: string, isOtherPolicyOn: boolean): Edit =>
-  buildSetOrUnsetEdit(policy, isOtherPolicyOn ? { enabled: false } : undefined)
-
-/**
- * Turning the quota on also turns on the default limits. Turning it off removes them, unless the user has
- * changed them.
- */
 export const quotaSwitch = defineSwitch(
   {
     questionId: 'quota',
@@ -71,35 +49,11 @@ export const quotaSwitch = defineSwitch(
     help: 'Caps the total requests of all pods.',
   },
   hasQuota,
-  ({ config, view }, isOn) => {
-    if (isOn)
-      return [
-        buildSetOrUnsetEdit(`${quotaPath}.enabled`, true),
-        buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true),
-      ]
-    const keepsLimits = hasLimits(config, view) && hasOptions(config.overrides, limitRangePath)
-    return [
-      buildSwitchOffEdit(quotaPath, keepsLimits),
-      keepsLimits
-        ? buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true)
-        : buildSetOrUnsetEdit(limitRangePath, undefined),
-    ]
-  },
+  buildQuotaSwitchEdits,
 )
 
-/** Raises the quota by what the virtual cluster's own pods use. That is known only if they are rendered. */
-const updateQuotaForPods = keepValuesUpdated(({ config, view }) => {
-  if (!hasQuota(config, view)) return {}
-  return view.manifests.length > 0 ? buildRaisedQuota(computeControlPlaneShare({ config, view })) : null
-})
-
-const updateQuotaForServices = keepValuesUpdated(({ config, view }) => {
-  if (!hasQuota(config, view)) return {}
-  const nodes = config.host?.nodes?.length ?? config.cluster.nodes
-  return buildRaisedQuota(
-    new Map([...computeNodeServiceShare(view.effective, nodes), ...computeNodePortShare(view.effective)]),
-  )
-})
+const updateQuotaForPods = keepValuesUpdated(buildQuotaForPods)
+const updateQuotaForServices = keepValuesUpdated(buildQuotaForServices)
 
 export const quotaSetUp: SetUp = {
   question: quotaSwitch,
@@ -110,7 +64,6 @@ export const quotaSetUp: SetUp = {
   },
 }
 
-/** This switch leaves the quota as it is, although the chart would turn it on together with the limits. */
 export const limitsSwitch = defineSwitch(
   {
     questionId: 'default-limits',
@@ -119,29 +72,8 @@ export const limitsSwitch = defineSwitch(
     help: 'For containers that set none. A quota needs them.',
   },
   hasLimits,
-  ({ config, view }, isOn) => {
-    const isQuotaOn = hasQuota(config, view)
-    const writesQuotaFlag = isOn || isQuotaOn || hasOptions(config.overrides, quotaPath)
-    return [
-      buildSetOrUnsetEdit(`${quotaPath}.enabled`, writesQuotaFlag ? isQuotaOn : undefined),
-      isOn
-        ? buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true)
-        : buildSwitchOffEdit(limitRangePath, isQuotaOn),
-    ]
-  },
+  buildLimitRangeSwitchEdits,
 )
-
-/**
- * Returns the limits that the wizard adds to the control plane and etcd, so that they do not get the default
- * limits. In an opened file, every limit counts as the user's own.
- */
-export const computeAddedLimits = ({ config, view }: FormState): JsonObject =>
-  hasLimits(config, view)
-    ? buildControlPlaneLimits(
-        view.effective,
-        (path) => config.start.presetId !== null && differsFromStart(config, path),
-      )
-    : {}
 
 export const containerLimitsSetUp: SetUp = {
   question: limitsSwitch,
@@ -157,47 +89,135 @@ export const networkSwitch = defineSwitch(
     help: 'Blocks other namespaces and private networks.',
   },
   hasNetworkIsolation,
-  (_, isOn) => [
-    isOn
-      ? buildSetOrUnsetEdit(`${networkPolicyPath}.enabled`, true)
-      : buildSetOrUnsetEdit(networkPolicyPath, undefined),
-  ],
+  buildNetworkSwitchEdits,
 )
-
-function listRequiredItems({ config, view }: FormState): ReturnType<typeof listRequiredNetworkItems> {
-  const context = {
-    chartMinor: config.chart,
-    platform: config.cluster.platform,
-    namespace: config.release.namespace,
-  }
-  return hasNetworkIsolation(config, view) ? listRequiredNetworkItems(context, view.effective) : []
-}
-
-/** The paths of all lists of rules, in both layouts that the chart has had. */
-const ruleListPaths = ['0.25', '0.31'].flatMap((chart) => {
-  const { except: _, ...lists } = getNetworkRulePaths(chart)
-  return Object.values(lists).filter((path) => path !== null)
-})
 
 export const networkIsolationSetUp: SetUp = {
   question: networkSwitch,
   ownedPaths: [networkPolicyPath],
   // Every item of these lists belongs to this set-up.
-  ownsItemByListPath: Object.fromEntries(ruleListPaths.map((path) => [path, () => true])),
-  updateAfterChange: (before, after) => {
-    // Each list is a pair of its path and its required items. The lists have the same order in every chart.
-    const oldLists = listRequiredItems(before)
-    const newLists = hasNetworkIsolation(after.config, after.view)
-      ? listRequiredItems(after)
-      : oldLists.map(([path]) => [path, []] as const)
-    return newLists.reduce<JsonObject>((values, newList, index) => {
-      const [newPath, newItems] = newList
-      const [oldPath = null, oldItems = []] = oldLists[index] ?? []
-      if (oldPath === newPath)
-        return isSameJson(oldItems, newItems) ? values : withRequiredNetworkItems(values, newList, oldItems)
-      // The new chart has this list at another path, so remove our items from the old one.
-      const cleanedValues = withRequiredNetworkItems(values, [oldPath, []], oldItems)
-      return withRequiredNetworkItems(cleanedValues, newList, oldItems)
-    }, after.config.overrides)
-  },
+  ownsItemByListPath: Object.fromEntries(networkRuleListPaths.map((path) => [path, () => true])),
+  updateAfterChange: updateNetworkPolicy,
+}
+
+/**
+ * Returns the container limits that the wizard adds to the control plane and etcd, so that they do not get
+ * the defaults of the LimitRange.
+ */
+export function computeAddedLimits({ config, view }: FormState): JsonObject {
+  if (!hasLimits(config, view)) return {}
+  // In a file that the user has opened, every limit counts as their own. With a generated starting point, a
+  // limit that differs from it was added afterwards, possibly by the wizard.
+  const isGeneratedStart = config.start.presetId !== null
+  const mayBeAddedByWizard = (path: Path): boolean => isGeneratedStart && differsFromStart(config, path)
+  return buildControlPlaneLimits(view.effective, mayBeAddedByWizard)
+}
+
+/**
+ * Enabling either the quota or the LimitRange makes the chart create both, except one that is explicitly
+ * disabled. The setting `enabled` may be a boolean or a text.
+ */
+function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean {
+  const readEnabled = (path: string) => getDottedValue(values, `${path}.enabled`) ?? null
+  const isEitherEnabled = [quotaPath, limitRangePath]
+    .map(readEnabled)
+    .some((value) => value === true || value === 'true')
+  if (!isEitherEnabled) return false
+  const enabledAsText = JSON.stringify(readEnabled(policyPath))
+  return !enabledAsText.includes('false')
+}
+
+function hasSettingsBesidesEnabled(overrides: JsonObject, policyPath: string): boolean {
+  const keys = Object.keys(asMap(getDottedValue(overrides, policyPath)))
+  return keys.some((key) => key !== 'enabled')
+}
+
+function buildEnableEdit(policyPath: string): Edit {
+  return buildSetOrUnsetEdit(`${policyPath}.enabled`, true)
+}
+
+function buildRemoveEdit(path: string): Edit {
+  return buildSetOrUnsetEdit(path, undefined)
+}
+
+/** Replaces all settings of a policy with `enabled: false`. That is needed while the other policy is on. */
+function buildDisableEdit(policyPath: string): Edit {
+  return buildSetOrUnsetEdit(policyPath, { enabled: false })
+}
+
+/**
+ * Turning the quota on also turns on the LimitRange. Turning it off removes that too, unless the user has
+ * changed it.
+ */
+function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
+  if (isOn) return [buildEnableEdit(quotaPath), buildEnableEdit(limitRangePath)]
+  const shouldKeepLimitRange =
+    hasLimits(config, view) && hasSettingsBesidesEnabled(config.overrides, limitRangePath)
+  if (shouldKeepLimitRange) return [buildDisableEdit(quotaPath), buildEnableEdit(limitRangePath)]
+  return [buildRemoveEdit(quotaPath), buildRemoveEdit(limitRangePath)]
+}
+
+/**
+ * The chart would turn the quota on and off together with the LimitRange, so these edits also pin its current
+ * state.
+ */
+function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
+  const quotaEnabledPath = `${quotaPath}.enabled`
+  const isQuotaOn = hasQuota(config, view)
+  const pinQuotaEdit = buildSetOrUnsetEdit(quotaEnabledPath, isQuotaOn)
+  if (isOn) return [pinQuotaEdit, buildEnableEdit(limitRangePath)]
+  if (isQuotaOn) return [pinQuotaEdit, buildDisableEdit(limitRangePath)]
+  // Both are off now. The quota keeps its `enabled: false` only next to other settings.
+  const hasQuotaSettings = hasSettingsBesidesEnabled(config.overrides, quotaPath)
+  return [
+    hasQuotaSettings ? pinQuotaEdit : buildRemoveEdit(quotaEnabledPath),
+    buildRemoveEdit(limitRangePath),
+  ]
+}
+
+function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {
+  return [isOn ? buildEnableEdit(networkPolicyPath) : buildRemoveEdit(networkPolicyPath)]
+}
+
+/**
+ * Returns the values that make room in the quota for the virtual cluster's own pods. They are empty without a
+ * quota, and null (unknown) while the chart is not rendered.
+ */
+function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
+  if (!hasQuota(config, view)) return {}
+  if (view.manifests.length === 0) return null
+  return buildRaisedQuota(computeControlPlaneShare({ config, view }))
+}
+
+/** Returns the values that make room in the quota for the Services of nodes, and for node ports. */
+function buildQuotaForServices({ config, view }: FormState): JsonObject {
+  if (!hasQuota(config, view)) return {}
+  const nodeCount = config.host?.nodes?.length ?? config.cluster.nodes
+  const serviceUsage = computeNodeServiceShare(view.effective, nodeCount)
+  const nodePortUsage = computeNodePortShare(view.effective)
+  return buildRaisedQuota(new Map([...serviceUsage, ...nodePortUsage]))
+}
+
+/**
+ * Replaces the rules and blocked ranges that were required before a change with those that are required now.
+ */
+function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
+  const oldLists = hasNetworkIsolation(before.config, before.view) ? listRequiredLists(before) : []
+  const newLists = hasNetworkIsolation(after.config, after.view)
+    ? listRequiredLists(after)
+    : oldLists.map((list) => ({ ...list, items: [] }))
+  let values = after.config.overrides
+  for (const newList of newLists) {
+    const oldList = oldLists.find(({ id }) => id === newList.id)
+    values = updateRequiredNetworkList(values, oldList, newList)
+  }
+  return values
+}
+
+function listRequiredLists({ config, view }: FormState): readonly RequiredNetworkList[] {
+  const { chart, cluster, release } = config
+  return listRequiredNetworkLists(
+    { chartMinor: chart, platform: cluster.platform, namespace: release.namespace },
+    view.effective,
+  )
 }

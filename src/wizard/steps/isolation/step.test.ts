@@ -11,13 +11,7 @@ import {
 } from '../../../core/index.ts'
 import { enforcementCheckId } from '../../../core/cluster/needs/enforcement.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import {
-  readDottedList,
-  buildNamespacesLens,
-  listAdmittedNamespaces,
-  getNetworkRulePaths,
-  privateRanges,
-} from './network.ts'
+import { readDottedList, getNetworkPolicyPaths, privateRanges } from './network.ts'
 import { buildQuotaAmountLens, quotaAmountsPath, defaultQuota } from './quota.ts'
 import { acted, clicked, viewOf } from '../../actions/wander.fixture.ts'
 import { hasQuota } from './policies.ts'
@@ -27,6 +21,7 @@ import { summariseIsolation } from './step.ts'
 import { endsOf, pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
 import type { Edit, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
+import { listAdmittedNamespaces, buildNamespacesLens } from './namespace-rules.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
@@ -129,7 +124,9 @@ describe('hardened shared nodes', () => {
 test.each(endsOf(chartMinorsNewestFirst))('knows the defaults of %s', (chart) => {
   const { effective } = viewOf(apply(defaultConfig, { chart }))
   expect(getDottedValue(effective, quotaAmountsPath)).toMatchObject(defaultQuota)
-  expect(getDottedValue(effective, getNetworkRulePaths(chart).except)).toEqual(privateRanges)
+  expect(getDottedValue(effective, `${getNetworkPolicyPaths(chart).publicEgress}.except`)).toEqual(
+    privateRanges,
+  )
 })
 
 describe('switches', () => {
@@ -166,9 +163,10 @@ describe('switches', () => {
 })
 
 describe('under network isolation', () => {
-  const { workloadTo, except } = getNetworkRulePaths(defaultConfig.chart)
+  const { workloadEgress, publicEgress } = getNetworkPolicyPaths(defaultConfig.chart)
+  const except = `${publicEgress}.except`
   const admitted = ({ overrides }: Config) =>
-    listAdmittedNamespaces(readDottedList(overrides, workloadTo ?? ''), 'to')
+    listAdmittedNamespaces(readDottedList(overrides, workloadEgress ?? ''), 'to')
 
   test('the exception follows a replicated Service, but not into the namespace of the release', () => {
     const renamed = need(need(isolated('kind'), replicated('d/main')), replicated('db/main'))

@@ -1,4 +1,4 @@
-import { asMap, resolveDeploymentMode, type DerivedView } from '../../../core/index.ts'
+import { asMap, isAtLeast, resolveDeploymentMode, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -8,8 +8,9 @@ import {
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { defineField, syncsWorkloadsToHost } from '../../form/field.ts'
-import { buildNamespacesLens, networkPolicyPath } from './network.ts'
+import { syncsWorkloadsToHost } from '../../form/field.ts'
+import { buildNamespacesLens } from './namespace-rules.ts'
+import { networkPolicyPath } from './network.ts'
 import { computeControlPlaneShare, buildQuotaAmountLens, quotaAmountsPath, type QuotaKey } from './quota.ts'
 import {
   hasLimits,
@@ -32,23 +33,20 @@ import type { Config } from '../../../core/config.ts'
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.
 
-/**
- * Returns the condition for showing a policy. With private nodes, a policy affects only the control plane, so
- * it is shown only while it is on.
- */
-const showPolicyIfRelevant =
-  (isPolicyOn: ConfigCondition): ConfigCondition =>
-  (config, view) =>
-    syncsWorkloadsToHost(config, view) || (resolveDeploymentMode(config) === null && isPolicyOn(config, view))
-
-/** Builds a row with a switch, and the fields that are shown side by side while it is on. */
-const buildPolicyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): FormRow => ({
-  title: entry.title,
-  when: showPolicyIfRelevant(entry.isActive),
-  entries: [entry],
-  followUpEntries: more.map((extraField) => ({
-    ...extraField,
-    when: allOf(entry.isActive, extraField.when ?? always),
+/** Builds the row of a policy: its switch, and the fields that are shown side by side while that is on. */
+const buildPolicyRow = (policySwitch: SwitchEntry, fields: readonly FieldEntry[]): FormRow => ({
+  title: policySwitch.title,
+  when: (config, view) => {
+    if (syncsWorkloadsToHost(config, view)) return true
+    // A host cluster without synced workloads means private nodes. A policy then affects only the control
+    // plane, so it is shown only while it is on.
+    const usesPrivateNodes = resolveDeploymentMode(config) === null
+    return usesPrivateNodes && policySwitch.isActive(config, view)
+  },
+  entries: [policySwitch],
+  followUpEntries: fields.map((field) => ({
+    ...field,
+    when: allOf(policySwitch.isActive, field.when ?? always),
   })),
   hasInlineFollowUps: true,
 })
@@ -76,10 +74,10 @@ const quotaRow: FormRow = {
   ]),
   note: (config, view) => {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
-    const share = computeControlPlaneShare({ config, view })
-    const cpu = roundToTenths(share.get('requests.cpu') ?? 0)
-    const memory = roundToTenths((share.get('requests.memory') ?? 0) / bytesPerGi)
-    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${share.get('count/pods') ?? 0} pods of this quota.`
+    const ownUsage = computeControlPlaneShare({ config, view })
+    const cpu = roundToTenths(ownUsage.get('requests.cpu') ?? 0)
+    const memory = roundToTenths((ownUsage.get('requests.memory') ?? 0) / bytesPerGi)
+    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${ownUsage.get('count/pods') ?? 0} pods of this quota.`
   },
 }
 
@@ -90,19 +88,22 @@ const defineDefaultLimitField = (key: string, title: string): FieldEntry => ({
   format: 'quantity',
 })
 
-const limitsRow = buildPolicyRow(limitsSwitch, [
-  defineDefaultLimitField('defaultRequest.cpu', 'Default CPU request'),
-  defineDefaultLimitField('default.cpu', 'Default CPU limit'),
-  defineDefaultLimitField('defaultRequest.memory', 'Default memory request'),
-  defineDefaultLimitField('default.memory', 'Default memory limit'),
-])
+const limitRangeRow: FormRow = {
+  ...buildPolicyRow(limitsSwitch, [
+    defineDefaultLimitField('defaultRequest.cpu', 'Default CPU request'),
+    defineDefaultLimitField('default.cpu', 'Default CPU limit'),
+    defineDefaultLimitField('defaultRequest.memory', 'Default memory request'),
+    defineDefaultLimitField('default.memory', 'Default memory limit'),
+  ]),
+  note: (config, view) =>
+    hasLimits(config, view)
+      ? t`A container that requests more than a default limit must set its own limit.`
+      : null,
+}
 
-const getLimitsNote = (config: Config, view: DerivedView): string | null =>
-  hasLimits(config, view)
-    ? t`A container that requests more than a default limit must set its own limit.`
-    : null
+const noLevelAnswer = ''
 
-const levelNotes = {
+const notesByPodSecurityLevel = {
   none: () => t`Privileged pods can take over a node.`,
   baseline: () => t`No privileged pods, no host paths.`,
   restricted: () =>
@@ -115,57 +116,62 @@ export const securityQuestion: QuestionEntry = {
   title: 'Pod Security level',
   help: '',
   answers: () => [
-    { value: '', title: t`None` },
+    { value: noLevelAnswer, title: t`None` },
     { value: 'privileged', title: 'Privileged', isUserDefined: true },
+    // `isUserDefined` above offers "Privileged" only if the values use it. It restricts no more than "None".
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
   ],
   read: ({ view }) => {
-    const level = getDottedValue(view.effective, podSecurityPath) ?? ''
-    return level === '' || level === 'privileged' ? level : readPodSecurityLevel(view)
+    const level = getDottedValue(view.effective, podSecurityPath) ?? noLevelAnswer
+    const restrictsNothing = level === noLevelAnswer || level === 'privileged'
+    if (restrictsNothing) return level
+    // This is `baseline` or `restricted`, or null for an invalid level.
+    return readPodSecurityLevel(view)
   },
-  applyAnswer: (_, level) => [buildSetOrUnsetEdit(podSecurityPath, level || undefined)],
+  applyAnswer: (_, level) => [
+    buildSetOrUnsetEdit(podSecurityPath, level === noLevelAnswer ? undefined : level),
+  ],
 }
 
 const podSecurityRow: FormRow = {
   title: 'Pod Security level',
-  note: (_, view) => levelNotes[readPodSecurityLevel(view) ?? 'none'](),
+  note: (_, view) => notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'none'](),
   entries: [securityQuestion],
 }
 
 const defineAllowToField = (key: string, when: ConfigCondition): FieldEntry => ({
-  ...defineField(
-    `${networkPolicyPath}.${key}`,
-    'Allow to',
-    'Host namespaces, separated by commas.',
-    'databases',
-    when,
-  ),
+  path: `${networkPolicyPath}.${key}`,
+  title: 'Allow to',
+  help: 'Host namespaces, separated by commas.',
+  example: 'databases',
+  when,
   lens: buildNamespacesLens('to'),
 })
 
-const networkRow = buildPolicyRow(networkSwitch, [
-  {
-    path: `${networkPolicyPath}.workload.ingress`,
-    title: 'Allow from',
-    help: 'Host namespaces, separated by commas.',
-    example: 'ingress-nginx',
-    lens: buildNamespacesLens('from'),
-    when: syncsWorkloadsToHost,
-  },
-  defineAllowToField('workload.egress', allOf(syncsWorkloadsToHost, sinceVersion('0.31'))),
-  defineAllowToField('extraWorkloadRules', allOf(syncsWorkloadsToHost, beforeVersion('0.31'))),
-])
-
-const getNetworkNote = (config: Config, view: DerivedView): string =>
-  sinceVersion('0.31')(config, view)
-    ? t`The host’s CNI must enforce it.`
-    : t`Before vCluster 0.31, only for outgoing traffic.`
+const networkRow: FormRow = {
+  ...buildPolicyRow(networkSwitch, [
+    {
+      path: `${networkPolicyPath}.workload.ingress`,
+      title: 'Allow from',
+      help: 'Host namespaces, separated by commas.',
+      example: 'ingress-nginx',
+      lens: buildNamespacesLens('from'),
+      when: syncsWorkloadsToHost,
+    },
+    defineAllowToField('workload.egress', allOf(syncsWorkloadsToHost, sinceVersion('0.31'))),
+    defineAllowToField('extraWorkloadRules', allOf(syncsWorkloadsToHost, beforeVersion('0.31'))),
+  ]),
+  note: ({ chart }) =>
+    isAtLeast(chart, '0.31')
+      ? t`The host’s CNI must enforce it.`
+      : t`Before vCluster 0.31, only for outgoing traffic.`,
+}
 
 /** Explains what fails and what stays reachable while internet access is off. */
 function getInternetNote(config: Config, view: DerivedView): string | null {
   if (internetSwitch.isActive(config, view)) return null
-  if (beforeVersion('0.31')(config, view))
+  if (!isAtLeast(config.chart, '0.31'))
     return t`Without it, downloads and cloud APIs fail. Before vCluster 0.31, port 53 stays open to every address.`
   const { platform } = config.cluster
   if (platform === 'aks')
@@ -175,14 +181,14 @@ function getInternetNote(config: Config, view: DerivedView): string | null {
     : t`Without it, downloads and cloud APIs fail. Nodes still pull images, and public names still resolve.`
 }
 
-const buildSwitchRow = (entry: SwitchEntry, note: NonNullable<FormRow['note']>): FormRow => ({
-  title: entry.title,
-  when: entry.when ?? syncsWorkloadsToHost,
-  entries: [entry],
+const buildSwitchRow = (rowSwitch: SwitchEntry, note: NonNullable<FormRow['note']>): FormRow => ({
+  title: rowSwitch.title,
+  when: rowSwitch.when ?? syncsWorkloadsToHost,
+  entries: [rowSwitch],
   note,
 })
 
-const hardeningRows: readonly FormRow[] = [
+const sharedNodeSwitchRows: readonly FormRow[] = [
   buildSwitchRow(internetSwitch, getInternetNote),
   buildSwitchRow(kubeletSwitch, (config, view) =>
     kubeletSwitch.isActive(config, view)
@@ -202,29 +208,32 @@ const poolTolerationsPath = 'sync.toHost.pods.enforceTolerations'
 const nodePoolRow: FormRow = {
   title: 'Node pool',
   when: syncsWorkloadsToHost,
-  note: (config, view) =>
-    nodeSwitch.isActive(config, view) ? null : t`Without real nodes, a pod can name any other node.`,
+  note: (config, view) => {
+    const syncsRealNodes = nodeSwitch.isActive(config, view)
+    return syncsRealNodes ? null : t`Without real nodes, a pod can name any other node.`
+  },
   entries: [
-    defineField(
-      poolLabelsPath,
-      'Node pool',
-      'Tenant pods are scheduled on nodes with these labels.',
-      'pool: team-a',
-    ),
+    {
+      path: poolLabelsPath,
+      title: 'Node pool',
+      help: 'Tenant pods are scheduled on nodes with these labels.',
+      example: 'pool: team-a',
+    },
   ],
   followUpEntries: [
-    defineField(
-      poolTolerationsPath,
-      'Enforced tolerations',
-      'Added to every pod, to tolerate the pool’s taints.',
-      '- pool=team-a:NoSchedule',
-    ),
+    {
+      path: poolTolerationsPath,
+      title: 'Enforced tolerations',
+      help: 'Added to every pod, to tolerate the pool’s taints.',
+      example: '- pool=team-a:NoSchedule',
+    },
   ],
 }
 
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [
+    // This React component is one switch that sets all the rows below to their strict values.
     {
       title: 'Harden shared nodes',
       isTitleHidden: true,
@@ -234,14 +243,7 @@ export const isolationStep: Step = {
     {
       title: 'Limits',
       isTitleHidden: true,
-      rows: [
-        quotaRow,
-        { ...limitsRow, note: getLimitsNote },
-        podSecurityRow,
-        { ...networkRow, note: getNetworkNote },
-        ...hardeningRows,
-        nodePoolRow,
-      ],
+      rows: [quotaRow, limitRangeRow, podSecurityRow, networkRow, ...sharedNodeSwitchRows, nodePoolRow],
       collapsibleSections: isolationFolds,
     },
   ],
@@ -249,17 +251,17 @@ export const isolationStep: Step = {
 
 /** Names the enabled policies for the list of steps: `Quota, baseline, network`. */
 export function summariseIsolation(view: DerivedView, config: Config): string {
-  const onHost = syncsWorkloadsToHost(config, view)
+  const syncsToHost = syncsWorkloadsToHost(config, view)
   const policyNames: string[] = []
-  if (onHost && hasQuota(config, view)) policyNames.push(t`quota`)
-  else if (onHost && hasLimits(config, view)) policyNames.push(t`default limits`)
+  if (syncsToHost && hasQuota(config, view)) policyNames.push(t`quota`)
+  else if (syncsToHost && hasLimits(config, view)) policyNames.push(t`default limits`)
   const podSecurityLevel = readPodSecurityLevel(view)
   if (podSecurityLevel) policyNames.push(podSecurityLevel)
-  if (onHost && hasNetworkIsolation(config, view)) {
+  if (syncsToHost && hasNetworkIsolation(config, view)) {
     policyNames.push(t`network`)
     if (!internetSwitch.isActive(config, view)) policyNames.push(t`no internet`)
   }
-  if (onHost && whenInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
+  if (syncsToHost && whenInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
   const text = policyNames.join(', ')
   return text === '' ? t`None` : text.charAt(0).toUpperCase() + text.slice(1)
 }

@@ -4,22 +4,27 @@ import type { FormState } from '../../form/step.ts'
 
 // Describes the scheduled etcd backup in a few words for the summary.
 
+/** Matches a cron expression for a full hour of every day, such as `0 3 * * *`. */
+const dailyCronPattern = /^0 (?<hour>1?\d|2[0-3]) \* \* \*$/
+const hourlyCron = '0 * * * *'
+
 /**
- * Describes a cron expression: `0 3 * * *` is "Daily at 03:00". No two expressions get the same text, so
- * summaries show every change.
+ * Describes a cron expression: `0 3 * * *` is "Daily at 03:00". Any unusual one is quoted in full, because a
+ * summary would not show a change between two schedules that have the same text.
  */
 function describeSchedule(cron: string): string {
-  const [, hour] = /^0 (1?\d|2[0-3]) \* \* \*$/.exec(cron) ?? []
+  const hour = dailyCronPattern.exec(cron)?.groups?.['hour']
   if (hour !== undefined) return t`Daily at ${hour.padStart(2, '0')}:00`
-  return cron === '0 * * * *' ? t`Hourly` : t`On the schedule ${cron}`
+  return cron === hourlyCron ? t`Hourly` : t`On the schedule ${cron}`
 }
 
 /** Returns a text such as `Daily at 03:00 to s3://acme, 14 kept`, or null if there is no backup job. */
 export function describeBackupJob({ view }: FormState): string | null {
   const job = findBackupJob(view.effective)
   if (!job) return null
-  const { schedule, storage, bucket, keep } = job
-  return storage === 'volume'
-    ? t`${describeSchedule(schedule)} to a volume, ${keep} kept`
-    : t`${describeSchedule(schedule)} to ${bucket || 'S3'}, ${keep} kept`
+  const scheduleText = describeSchedule(job.schedule)
+  const keptBackupCount = job.keep
+  return job.storage === 'volume'
+    ? t`${scheduleText} to a volume, ${keptBackupCount} kept`
+    : t`${scheduleText} to ${job.bucket || 'S3'}, ${keptBackupCount} kept`
 }

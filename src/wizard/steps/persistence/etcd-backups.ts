@@ -10,6 +10,7 @@ import {
   resolveDeploymentMode,
   isBackupJob,
   type Json,
+  type JsonObject,
   defaultBackupJob,
   setBackupScratchSpace,
   setBackupSetting,
@@ -20,12 +21,13 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FieldEntry, FormRow, QuestionEntry } from '../../form/step.ts'
+import type { ConfigCondition, FieldEntry, FormRow, Lens, QuestionEntry } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import { describeBackupJob } from './backup-words.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Scheduled backups of deployed etcd. The chart has no setting for them, so the wizard writes a backup job
 // into the manifests that the chart deploys on the host cluster. The form's fields edit the text of that
@@ -33,18 +35,22 @@ import { describeBackupJob } from './backup-words.ts'
 
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const isJob = ({ elements: [text] }: KeyedItem): boolean => typeof text === 'string' && isBackupJob(text)
-const ownership: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isJob } }
+const backupJobManifest: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isBackupJobItem } }
 
-const readBackupJob = (manifestsText: Json | undefined): BackupJob | null =>
-  findBackupJob(withDottedValue({}, manifestsPath, manifestsText))
+/** A field for one setting in the manifest of the backup job. */
+interface JobField extends Omit<FieldEntry, 'path' | 'lens'> {
+  readonly setting: BackupSetting
+  /** Returns the reason why a text is not valid for the setting, or null if it is valid. */
+  readonly findValidationError: (text: string) => string | null
+}
 
 const storageQuestion: QuestionEntry = {
   questionId: 'etcd-backups',
   summary: {
     isAlwaysListed: true,
     formatAnswer: describeBackupJob,
-    hiddenLensNames: ['SCHEDULE', 'BUCKET', 'KEEP'],
+    // The text of `formatAnswer` already includes these settings.
+    hiddenLensNames: (['schedule', 'bucket', 'keep'] as const).map(toLensName),
   },
   paths: [manifestsPath],
   title: 'Scheduled backups',
@@ -56,170 +62,199 @@ const storageQuestion: QuestionEntry = {
     { value: 's3', title: 'S3' },
   ],
   read: ({ view }) => findBackupJob(view.effective)?.storage ?? 'off',
-  applyAnswer: (input, answer) => {
-    const { overrides, cluster } = input.config
-    const valuesWithoutJob = withoutOwnedValues(overrides, ownership)
-    if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(input, valuesWithoutJob)
-    const schedule = readKnownBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
-    const keep = readKnownBackupSetting(overrides, 'keep') || defaultBackupJob.keep
-    const isOpenShift = cluster.platform === 'openshift'
-    const text = buildBackupJobManifest({ ...defaultBackupJob, storage: answer, schedule, keep, isOpenShift })
-    return diffOverridesToEdits(
-      input,
-      withManifests(valuesWithoutJob, manifestsPath, setBackupScratchSpace(text, cluster.platform)),
-    )
+  applyAnswer: (state, answer) => {
+    const valuesWithoutJob = withoutOwnedValues(state.config.overrides, backupJobManifest)
+    if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(state, valuesWithoutJob)
+    const newManifest = buildJobForStorage(state.config, answer)
+    return diffOverridesToEdits(state, withManifests(valuesWithoutJob, manifestsPath, newManifest))
   },
 }
 
-/** Makes a field read and write one setting in the manifest of the backup job. */
-function defineJobField(
-  name: BackupSetting,
-  entry: FieldEntry,
-  explainInvalidText: (text: string) => string | null,
-): FieldEntry {
-  const defaultText = defaultBackupJob[name]
-  const isNumber = name === 'keep'
-  return {
-    ...entry,
-    lens: {
-      partName: name.toUpperCase(),
-      type: isNumber ? 'integer' : 'string',
-      ...(defaultText !== '' && { defaultValue: isNumber ? Number(defaultText) : defaultText }),
-      read: (manifestsText) => {
-        const text = readBackupJob(manifestsText)?.[name] ?? defaultText
-        if (text === defaultText) return undefined
-        return isNumber && backupSettingPatterns.keep.test(text) ? Number(text) : text
-      },
-      write: (manifestsText, newValue) => {
-        const text = typeof newValue === 'string' || typeof newValue === 'number' ? String(newValue) : ''
-        return updateManifests(manifestsText, isBackupJob, (manifest) =>
-          setBackupSetting(manifest, name, text || defaultText),
-        )
-      },
-      // The setting is null if the user has written it in a form that we cannot edit.
-      isLocked: (manifestsText) =>
-        readKnownBackupSetting(withDottedValue({}, manifestsPath, manifestsText), name) === null,
-      // A schedule is always checked further, because its pattern alone does not prove a valid cron
-      // expression.
-      findValidationError: (text) =>
-        backupSettingPatterns[name].test(text) && name !== 'schedule' ? null : explainInvalidText(text),
-    },
-  }
-}
-
-const usesStorage =
-  (...kinds: readonly BackupJob['storage'][]): ConfigCondition =>
-  (_, { effective }) =>
-    kinds.some((kind) => kind === findBackupJob(effective)?.storage)
+const backsUpToVolume: ConfigCondition = (_, { effective }) => findBackupJob(effective)?.storage === 'volume'
+const backsUpToS3: ConfigCondition = (_, { effective }) => findBackupJob(effective)?.storage === 's3'
 
 const s3Fields = [
-  defineJobField(
-    'bucket',
-    defineField(
-      manifestsPath,
-      'Bucket URL',
-      'Backups go into a subfolder named after the namespace.',
-      's3://my-bucket/etcd',
-    ),
-    () => t`Enter a URL such as s3://my-bucket/etcd.`,
-  ),
-  defineJobField(
-    'endpoint',
-    defineField(manifestsPath, 'S3 server', 'Leave empty for Amazon S3.', 'https://s3.corp.example'),
-    () => t`Enter a URL such as https://s3.corp.example, without a login or a path.`,
-  ),
-  defineJobField(
-    'region',
-    defineField(manifestsPath, 'Region', 'The region that the bucket is in.', 'eu-central-1'),
-    () => t`Enter a region such as eu-central-1.`,
-  ),
-  defineJobField(
-    'secret',
-    defineField(
-      manifestsPath,
-      'Credentials Secret',
-      'Leave empty if the control plane has an IAM role.',
-      'backup-keys',
-    ),
-    () => t`Enter the name of a Secret: lowercase letters, digits, hyphens and dots.`,
-  ),
+  defineJobField({
+    setting: 'bucket',
+    title: 'Bucket URL',
+    help: 'Backups go into a subfolder named after the namespace.',
+    example: 's3://my-bucket/etcd',
+    findValidationError: (text) =>
+      isValidSetting('bucket', text) ? null : t`Enter a URL such as s3://my-bucket/etcd.`,
+  }),
+  defineJobField({
+    setting: 'endpoint',
+    title: 'S3 server',
+    help: 'Leave empty for Amazon S3.',
+    example: 'https://s3.corp.example',
+    findValidationError: (text) =>
+      isValidSetting('endpoint', text)
+        ? null
+        : t`Enter a URL such as https://s3.corp.example, without a login or a path.`,
+  }),
+  defineJobField({
+    setting: 'region',
+    title: 'Region',
+    help: 'The region that the bucket is in.',
+    example: 'eu-central-1',
+    findValidationError: (text) =>
+      isValidSetting('region', text) ? null : t`Enter a region such as eu-central-1.`,
+  }),
+  defineJobField({
+    setting: 'secret',
+    title: 'Credentials Secret',
+    help: 'Leave empty if the control plane has an IAM role.',
+    example: 'backup-keys',
+    findValidationError: (text) =>
+      isValidSetting('secret', text)
+        ? null
+        : t`Enter the name of a Secret: lowercase letters, digits, hyphens and dots.`,
+  }),
 ]
+
+const scheduleField = defineJobField({
+  setting: 'schedule',
+  title: 'Backup schedule',
+  help: 'A cron expression: 0 3 * * * is daily at 03:00.',
+  example: '0 */6 * * *',
+  // The pattern alone does not prove that the text is a valid cron expression.
+  findValidationError: (text) =>
+    explainInvalidCron(text) ??
+    (isValidSetting('schedule', text) ? null : t`Enter a cron expression such as 0 3 * * *.`),
+})
+
+const keepCountField = defineJobField({
+  setting: 'keep',
+  title: 'Backups to keep',
+  help: '',
+  format: 'positive',
+  findValidationError: (text) => (isValidSetting('keep', text) ? null : t`Enter a number from 1 to 9999.`),
+})
+
+const volumeSizeField = defineJobField({
+  setting: 'size',
+  title: 'Backup volume size',
+  help: 'An existing claim keeps its size.',
+  findValidationError: (text) => (isValidSetting('size', text) ? null : t`Enter a size such as 50Gi.`),
+})
 
 export const etcdBackupRows: readonly FormRow[] = [
   {
     title: 'Scheduled backups',
     entries: [storageQuestion],
     note: (config, view) =>
-      usesStorage('volume')(config, view)
+      backsUpToVolume(config, view)
         ? t`If the namespace or the host cluster is lost, so are the backups.`
         : null,
   },
   {
     title: 'Backup settings',
-    when: usesStorage('volume', 's3'),
-    entries: [
-      ...s3Fields.map((entry) => ({ ...entry, when: usesStorage('s3') })),
-      defineJobField(
-        'schedule',
-        defineField(
-          manifestsPath,
-          'Backup schedule',
-          'A cron expression: 0 3 * * * is daily at 03:00.',
-          '0 */6 * * *',
-        ),
-        (text) =>
-          explainInvalidCron(text) ??
-          (backupSettingPatterns.schedule.test(text) ? null : t`Enter a cron expression such as 0 3 * * *.`),
-      ),
-      {
-        ...defineJobField(
-          'keep',
-          defineField(manifestsPath, 'Backups to keep', ''),
-          () => t`Enter a number from 1 to 9999.`,
-        ),
-        format: 'positive',
-      },
-    ],
+    when: (config, view) => backsUpToVolume(config, view) || backsUpToS3(config, view),
+    entries: [...s3Fields.map((field) => ({ ...field, when: backsUpToS3 })), scheduleField, keepCountField],
   },
   {
     title: 'Backup volume size',
-    when: usesStorage('volume'),
-    entries: [
-      defineJobField(
-        'size',
-        defineField(manifestsPath, 'Backup volume size', 'An existing claim keeps its size.'),
-        () => t`Enter a size such as 50Gi.`,
-      ),
-    ],
+    when: backsUpToVolume,
+    entries: [volumeSizeField],
     note: (_, { effective }) => t`Empty means ${computeBackupVolumeSize(effective)}.`,
   },
 ]
 
 export const etcdBackupsSetUp: SetUp = {
   question: storageQuestion,
-  ...ownership,
+  ...backupJobManifest,
   precondition: hasEtcdPods,
-  // Adapts the job when the host platform changes.
-  adaptToPlatform: (values, _, newPlatform) => {
-    const manifestsText = getDottedValue(values, manifestsPath)
-    const newText = updateManifests(manifestsText, isBackupJob, (manifest) =>
-      setBackupScratchSpace(
-        setBackupUser(manifest, { isOpenShift: newPlatform === 'openshift' }),
-        newPlatform,
-      ),
-    )
-    return newText === manifestsText ? values : withDottedValue(values, manifestsPath, newText)
-  },
-  // When a saved job is restored, it gets the schedule and retention that have changed since (from `base` to
-  // `current`).
-  mergeManifestChange: (manifest, base, current) => {
-    const [oldJob, newJob] = [readBackupJob(base), readBackupJob(current)]
-    return (['schedule', 'keep'] as const).reduce(
-      (text, name) =>
-        newJob && newJob[name] !== oldJob?.[name] ? setBackupSetting(text, name, newJob[name]) : text,
-      manifest,
-    )
-  },
+  adaptToPlatform: (values, _, newPlatform) => adaptJobToPlatform(values, newPlatform),
+  mergeManifestChange: carryOverScheduleAndKeepCount,
   listHostChecks: listBackupJobChecks,
   listPostInstallSteps: listBackupJobSteps,
+}
+
+/**
+ * Builds the manifest of a new job. It keeps the schedule and the number of backups of the current job, if
+ * they can be read.
+ */
+function buildJobForStorage({ overrides, cluster }: Config, storage: BackupJob['storage']): string {
+  const schedule = readKnownBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
+  const keep = readKnownBackupSetting(overrides, 'keep') || defaultBackupJob.keep
+  const isOpenShift = cluster.platform === 'openshift'
+  const manifest = buildBackupJobManifest({ ...defaultBackupJob, storage, schedule, keep, isOpenShift })
+  return setBackupScratchSpace(manifest, cluster.platform)
+}
+
+function adaptJobToPlatform(values: JsonObject, platform: Platform | null): JsonObject {
+  const manifestsText = getDottedValue(values, manifestsPath)
+  const adaptedText = updateManifests(manifestsText, isBackupJob, (manifest) => {
+    const manifestWithUser = setBackupUser(manifest, { isOpenShift: platform === 'openshift' })
+    return setBackupScratchSpace(manifestWithUser, platform)
+  })
+  return adaptedText === manifestsText ? values : withDottedValue(values, manifestsPath, adaptedText)
+}
+
+/**
+ * The wizard saves the job of each answer, and restores it when the user returns to that answer. If the
+ * schedule or the number of backups has changed in between, the restored job gets the new value.
+ */
+function carryOverScheduleAndKeepCount(
+  savedManifest: string,
+  oldManifest: string,
+  newManifest: string,
+): string {
+  const oldJob = findBackupJob(wrapInValues(oldManifest))
+  const newJob = findBackupJob(wrapInValues(newManifest))
+  if (!newJob) return savedManifest
+  let manifest = savedManifest
+  for (const setting of ['schedule', 'keep'] as const) {
+    if (newJob[setting] !== oldJob?.[setting]) manifest = setBackupSetting(manifest, setting, newJob[setting])
+  }
+  return manifest
+}
+
+function defineJobField({ setting, findValidationError, ...field }: JobField): FieldEntry {
+  return { path: manifestsPath, ...field, lens: { ...buildJobSettingLens(setting), findValidationError } }
+}
+
+/**
+ * Lets a field read and write one setting in the manifest of the job. An empty field stands for the default.
+ */
+function buildJobSettingLens(setting: BackupSetting): Lens {
+  const defaultText = defaultBackupJob[setting]
+  const isNumber = setting === 'keep'
+  const lens: Lens = {
+    partName: toLensName(setting),
+    type: isNumber ? 'integer' : 'string',
+    read: (manifestsText) => {
+      const text = findBackupJob(wrapInValues(manifestsText))?.[setting] ?? defaultText
+      if (text === defaultText) return undefined
+      return isNumber && isValidSetting(setting, text) ? Number(text) : text
+    },
+    write: (manifestsText, newValue) => {
+      const text = typeof newValue === 'string' || typeof newValue === 'number' ? String(newValue) : ''
+      return updateManifests(manifestsText, isBackupJob, (manifest) =>
+        setBackupSetting(manifest, setting, text || defaultText),
+      )
+    },
+    // The setting is null if the user has written it in a form that we cannot edit.
+    isLocked: (manifestsText) => readKnownBackupSetting(wrapInValues(manifestsText), setting) === null,
+  }
+  if (defaultText === '') return lens
+  return { ...lens, defaultValue: isNumber ? Number(defaultText) : defaultText }
+}
+
+function toLensName(setting: BackupSetting): string {
+  return setting.toUpperCase()
+}
+
+function isValidSetting(setting: BackupSetting, text: string): boolean {
+  return backupSettingPatterns[setting].test(text)
+}
+
+/** Returns values that contain only these host manifests, for the functions that read the job from values. */
+function wrapInValues(manifestsText: Json | undefined): JsonObject {
+  return withDottedValue({}, manifestsPath, manifestsText)
+}
+
+/** An item of the host manifests has one element, which is the text of one manifest. */
+function isBackupJobItem({ elements: [manifest] }: KeyedItem): boolean {
+  return typeof manifest === 'string' && isBackupJob(manifest)
 }

@@ -14,35 +14,36 @@ import type {
 import { suggestStorageClassNames } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { backupsGroup } from './backups.ts'
+import type { Edit } from '../../../core/config.ts'
 
 // The form of the Persistence step: the volumes of etcd and the control plane, and backups.
 
-const controlPlane = 'controlPlane.statefulSet.persistence'
-const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence'
+const controlPlanePersistencePath = 'controlPlane.statefulSet.persistence'
+const etcdPersistencePath = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence'
 
-const claimEnabledPath = `${controlPlane}.volumeClaim.enabled`
-const dataVolumePath = `${controlPlane}.dataVolume`
+const claimEnabledPath = `${controlPlanePersistencePath}.volumeClaim.enabled`
+const dataVolumePath = `${controlPlanePersistencePath}.dataVolume`
 
-/** Builds the row with size, storage class and retention of the volumes that a component claims. */
-const buildClaimRow = (persistence: string, when: ConfigCondition): FormRow => ({
+/** Defines the row with size, storage class and retention of the volumes that a component claims. */
+const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow => ({
   title: 'Volume claim',
   when,
   entries: [
     {
-      path: `${persistence}.volumeClaim.size`,
+      path: `${persistencePath}.volumeClaim.size`,
       title: 'Size',
       help: 'Can be expanded later, but never shrunk.',
       format: 'quantity',
     },
     {
-      path: `${persistence}.volumeClaim.storageClass`,
+      path: `${persistencePath}.volumeClaim.storageClass`,
       title: 'Storage class',
       help: 'Must exist on the host cluster. Cannot be changed later.',
       format: 'dns-subdomain',
       suggestions: suggestStorageClassNames,
     },
     {
-      path: `${persistence}.volumeClaim.retentionPolicy`,
+      path: `${persistencePath}.volumeClaim.retentionPolicy`,
       title: 'Retention policy',
       help: 'Whether the data is kept after an uninstall.',
       options: ['Retain', 'Delete'],
@@ -51,15 +52,15 @@ const buildClaimRow = (persistence: string, when: ConfigCondition): FormRow => (
 })
 
 const describeVolumeCount =
-  (part: 'etcd' | 'controlPlane', claimsVolumes: ConfigCondition): NonNullable<FieldGroup['note']> =>
+  (component: 'etcd' | 'controlPlane', claimsVolumes: ConfigCondition): NonNullable<FieldGroup['note']> =>
   (config, view) => {
     if (!claimsVolumes(config, view)) return t`no new volume`
-    const count = countComponentReplicas(view.effective, part)
+    const count = countComponentReplicas(view.effective, component)
     return count === 1 ? t`1 volume` : t`${count} volumes`
   }
 
-const hasEtcdDisks: ConfigCondition = (_, { effective }) =>
-  getDottedValue(effective, `${etcd}.volumeClaim.enabled`) !== false
+const claimsEtcdVolumes: ConfigCondition = (_, { effective }) =>
+  getDottedValue(effective, `${etcdPersistencePath}.volumeClaim.enabled`) !== false
 
 const hasExistingClaim = (effective: JsonObject): boolean =>
   asList(getDottedValue(effective, dataVolumePath)).some(
@@ -89,38 +90,44 @@ const volumeQuestion: QuestionEntry = {
     { value: 'none', title: t`None` },
   ],
   read: ({ view }) => readVolumeAnswer(view.effective),
-  applyAnswer: ({ view: { effective } }, answer) => {
-    const volumes = getDottedValue(effective, dataVolumePath)
-    // The chart ignores an existing claim if it also claims a new volume.
-    const enabledEdit = buildSetOrUnsetEdit(
-      claimEnabledPath,
-      answer === 'auto' ? undefined : answer === 'new',
-    )
-    if (answer !== 'existing')
-      return hasExistingClaim(effective)
-        ? [enabledEdit, buildSetOrUnsetEdit(dataVolumePath, undefined)]
-        : [enabledEdit]
-    // Writing the current name back adds the volume if it is missing, and keeps the name if it has one.
-    return [
-      enabledEdit,
-      buildSetOrUnsetEdit(dataVolumePath, existingClaimLens.write(volumes, existingClaimLens.read(volumes))),
-    ]
-  },
+  applyAnswer: ({ view }, answer) => [
+    buildClaimEnabledEdit(answer),
+    ...buildDataVolumeEdits(view.effective, answer),
+  ],
 }
 
-const usesExistingClaim: ConfigCondition = (_, { effective }) => hasExistingClaim(effective)
+function buildClaimEnabledEdit(answer: string): Edit {
+  // `auto` is the chart default, so the setting is removed.
+  if (answer === 'auto') return buildSetOrUnsetEdit(claimEnabledPath, undefined)
+  // The answer `existing` turns it off too, because the chart ignores an existing claim if it also claims a
+  // new volume.
+  const shouldClaimVolume = answer === 'new'
+  return buildSetOrUnsetEdit(claimEnabledPath, shouldClaimVolume)
+}
+
+/** The answer `existing` adds the volume for an existing claim, and any other answer removes it. */
+function buildDataVolumeEdits(effective: JsonObject, answer: string): readonly Edit[] {
+  if (answer !== 'existing')
+    return hasExistingClaim(effective) ? [buildSetOrUnsetEdit(dataVolumePath, undefined)] : []
+  const volumes = getDottedValue(effective, dataVolumePath)
+  const claimName = existingClaimLens.read(volumes)
+  // This adds the volume even if the name is still undefined. The page then asks for the name.
+  const volumesWithClaim = existingClaimLens.write(volumes, claimName)
+  return [buildSetOrUnsetEdit(dataVolumePath, volumesWithClaim)]
+}
 
 const volumeRow: FormRow = {
   title: 'Persistent volume',
   entries: [volumeQuestion],
   note: (config, view) => {
     if (claimsDataVolumes(config, view)) return t`Each replica gets its own volume.`
-    if (usesExistingClaim(config, view)) return t`An existing claim works only with a single replica.`
+    if (hasExistingClaim(view.effective)) return t`An existing claim works only with a single replica.`
     return readVolumeAnswer(view.effective) === 'auto'
       ? t`This backing store does not need one.`
       : t`Files in the pod are lost when it is deleted.`
   },
   followUpEntries: [
+    // If the setting has a value that no answer stands for, this field lets the user correct it.
     {
       path: claimEnabledPath,
       title: 'Persistent volume',
@@ -135,60 +142,54 @@ const volumeRow: FormRow = {
       format: 'dns-subdomain',
       example: 'my-existing-pvc',
       lens: existingClaimLens,
-      when: usesExistingClaim,
+      when: (_, { effective }) => hasExistingClaim(effective),
     },
   ],
 }
 
-const defineAccessModesField = (
-  persistence: string,
-  title: string,
-  help: string,
-  when?: ConfigCondition,
-): FieldEntry => ({
-  path: `${persistence}.volumeClaim.accessModes`,
-  title,
-  help,
+/** The properties in which a field for etcd differs from the same field for the control plane. */
+type ComponentTexts = Pick<FieldEntry, 'title' | 'help' | 'when'>
+
+const defineAccessModesField = (persistencePath: string, properties: ComponentTexts): FieldEntry => ({
+  path: `${persistencePath}.volumeClaim.accessModes`,
+  ...properties,
   options: ['ReadWriteOnce', 'ReadWriteOncePod', 'ReadWriteMany'],
   example: yamlExamples.accessModes,
-  ...(when && { when }),
 })
 
 const defineClaimTemplatesField = (
-  persistence: string,
-  title: string,
-  when?: ConfigCondition,
+  persistencePath: string,
+  properties: Omit<ComponentTexts, 'help'>,
 ): FieldEntry => ({
-  path: `${persistence}.volumeClaimTemplates`,
-  title,
+  path: `${persistencePath}.volumeClaimTemplates`,
+  ...properties,
   help: 'One must be named "data". Replaces the volume above.',
   example: yamlExamples.volumeClaimTemplates,
-  ...(when && { when }),
 })
 
 const extraVolumeFields: readonly FieldEntry[] = [
   {
-    path: `${controlPlane}.addVolumes`,
+    path: `${controlPlanePersistencePath}.addVolumes`,
     title: 'Control-plane volumes',
     help: 'For example, Secrets with certificates.',
     example: yamlExamples.volumes,
     isTemplateWhen: sinceVersion('0.22'),
   },
   {
-    path: `${controlPlane}.addVolumeMounts`,
+    path: `${controlPlanePersistencePath}.addVolumeMounts`,
     title: 'Control-plane mounts',
     help: 'Each name must match a volume.',
     example: yamlExamples.volumeMounts,
   },
   {
-    path: `${etcd}.addVolumes`,
+    path: `${etcdPersistencePath}.addVolumes`,
     title: 'etcd volumes',
     help: 'The names data and certs are reserved.',
     example: yamlExamples.volumes,
     when: hasEtcdPods,
   },
   {
-    path: `${etcd}.addVolumeMounts`,
+    path: `${etcdPersistencePath}.addVolumeMounts`,
     title: 'etcd mounts',
     help: 'Each name must match a volume.',
     example: yamlExamples.volumeMounts,
@@ -202,20 +203,20 @@ export const persistenceStep: Step = {
     {
       title: 'etcd',
       when: hasEtcdPods,
-      note: describeVolumeCount('etcd', hasEtcdDisks),
+      note: describeVolumeCount('etcd', claimsEtcdVolumes),
       rows: [
         toRow({
-          path: `${etcd}.volumeClaim.enabled`,
+          path: `${etcdPersistencePath}.volumeClaim.enabled`,
           title: 'Persistent volume',
           help: 'Keeps the data, so that a recreated member can rejoin.',
         }),
-        buildClaimRow(etcd, hasEtcdDisks),
+        defineClaimRow(etcdPersistencePath, claimsEtcdVolumes),
       ],
     },
     {
       title: 'Control plane',
       note: describeVolumeCount('controlPlane', claimsDataVolumes),
-      rows: [volumeRow, buildClaimRow(controlPlane, claimsDataVolumes)],
+      rows: [volumeRow, defineClaimRow(controlPlanePersistencePath, claimsDataVolumes)],
     },
     backupsGroup,
     {
@@ -225,14 +226,22 @@ export const persistenceStep: Step = {
         {
           title: 'Access modes and claim templates',
           entries: [
-            defineAccessModesField(etcd, 'etcd access modes', 'Use ReadWriteOnce.', hasEtcdPods),
-            defineAccessModesField(
-              controlPlane,
-              'Control-plane access modes',
-              'Shared modes are slower and have no benefit here.',
-            ),
-            defineClaimTemplatesField(etcd, 'etcd claim templates', hasEtcdPods),
-            defineClaimTemplatesField(controlPlane, 'Control-plane claim templates'),
+            defineAccessModesField(etcdPersistencePath, {
+              title: 'etcd access modes',
+              help: 'Use ReadWriteOnce.',
+              when: hasEtcdPods,
+            }),
+            defineAccessModesField(controlPlanePersistencePath, {
+              title: 'Control-plane access modes',
+              help: 'Shared modes are slower and have no benefit here.',
+            }),
+            defineClaimTemplatesField(etcdPersistencePath, {
+              title: 'etcd claim templates',
+              when: hasEtcdPods,
+            }),
+            defineClaimTemplatesField(controlPlanePersistencePath, {
+              title: 'Control-plane claim templates',
+            }),
           ],
         },
         {
@@ -246,7 +255,7 @@ export const persistenceStep: Step = {
               example: yamlExamples.dataVolume,
             },
             {
-              path: `${controlPlane}.binariesVolume`,
+              path: `${controlPlanePersistencePath}.binariesVolume`,
               title: 'Binaries volume',
               help: 'Holds the Kubernetes binaries. The pod needs it to start.',
               example: yamlExamples.binariesVolume,

@@ -1,250 +1,247 @@
 import { hasEtcdPods, whenSettingIsTrue, isK8sDistroSelected } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { vclusterImageFields, defaultImageRegistryPath, componentImageRows } from '../../form/images.ts'
-import { defineField } from '../../form/field.ts'
-import type { FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
+import type { FormTableCell, FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { kubernetesComponentImageRows } from '../distro/processes.ts'
 import { runsDnsPods } from '../high-availability/step.ts'
 
 // The form of the step "Pods and images": images, security contexts, labels, DNS, extra containers and
-// probes. Most of it is in collapsible sections ("folds"). A field is declared as
-// `defineField(path, title, help, example, condition)`.
+// probes. Most of it is in collapsible sections.
 
-const statefulSet = 'controlPlane.statefulSet'
-const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
-const k8s = 'controlPlane.distro.k8s'
+const statefulSetPath = 'controlPlane.statefulSet'
+const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const k8sPath = 'controlPlane.distro.k8s'
 
-const securityFold: FormRow = {
+const securitySection: FormRow = {
   title: 'Security context',
   entries: [
-    defineField(
-      `${statefulSet}.security.podSecurityContext`,
-      'Pod security context',
-      'fsGroup makes the volume writable for non-root users.',
-      yamlExamples.podSecurityContext,
-    ),
-    defineField(
-      `${statefulSet}.security.containerSecurityContext`,
-      'Container security context',
-      'With runAsNonRoot, also set runAsUser and runAsGroup.',
-      yamlExamples.containerSecurityContext,
-    ),
-    defineField(
-      `${etcd}.security.podSecurityContext`,
-      'etcd pod security context',
-      'Without root, etcd needs an fsGroup to write its data.',
-      yamlExamples.podSecurityContext,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${etcd}.security.containerSecurityContext`,
-      'etcd container security context',
-      'Inherits nothing from the control plane.',
-      yamlExamples.containerSecurityContext,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${k8s}.securityContext`,
-      'Init container security context',
-      'Needed if pods must not run as root.',
-      yamlExamples.containerSecurityContext,
-      isK8sDistroSelected,
-    ),
+    {
+      path: `${statefulSetPath}.security.podSecurityContext`,
+      title: 'Pod security context',
+      help: 'fsGroup makes the volume writable for non-root users.',
+      example: yamlExamples.podSecurityContext,
+    },
+    {
+      path: `${statefulSetPath}.security.containerSecurityContext`,
+      title: 'Container security context',
+      help: 'With runAsNonRoot, also set runAsUser and runAsGroup.',
+      example: yamlExamples.containerSecurityContext,
+    },
+    {
+      path: `${etcdStatefulSetPath}.security.podSecurityContext`,
+      title: 'etcd pod security context',
+      help: 'Without root, etcd needs an fsGroup to write its data.',
+      example: yamlExamples.podSecurityContext,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${etcdStatefulSetPath}.security.containerSecurityContext`,
+      title: 'etcd container security context',
+      help: 'Inherits nothing from the control plane.',
+      example: yamlExamples.containerSecurityContext,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${k8sPath}.securityContext`,
+      title: 'Init container security context',
+      help: 'Needed if pods must not run as root.',
+      example: yamlExamples.containerSecurityContext,
+      when: isK8sDistroSelected,
+    },
   ],
 }
 
-const commandFold: FormRow = {
+const commandSection: FormRow = {
   title: 'Environment and command',
   entries: [
-    defineField(
-      `${statefulSet}.env`,
-      'Environment variables',
-      'For the control plane, such as HTTP_PROXY.',
-      yamlExamples.env,
-    ),
-    defineField(
-      `${etcd}.env`,
-      'etcd environment variables',
-      'etcd reads variables that start with ETCD_ as flags.',
-      yamlExamples.etcdEnv,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${statefulSet}.command`,
-      'Command',
-      'Replaces the entry point of the image. For debugging.',
-      yamlExamples.containerCommand,
-    ),
-    defineField(
-      `${statefulSet}.args`,
-      'Arguments',
-      'Passed to the command of the container.',
-      yamlExamples.containerArgs,
-    ),
-    defineField(
-      `${statefulSet}.workingDir`,
-      'Working directory',
-      'The directory in which the command starts.',
-      '/data',
-    ),
+    {
+      path: `${statefulSetPath}.env`,
+      title: 'Environment variables',
+      help: 'For the control plane, such as HTTP_PROXY.',
+      example: yamlExamples.env,
+    },
+    {
+      path: `${etcdStatefulSetPath}.env`,
+      title: 'etcd environment variables',
+      help: 'etcd reads variables that start with ETCD_ as flags.',
+      example: yamlExamples.etcdEnv,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${statefulSetPath}.command`,
+      title: 'Command',
+      help: 'Replaces the entry point of the image. For debugging.',
+      example: yamlExamples.containerCommand,
+    },
+    {
+      path: `${statefulSetPath}.args`,
+      title: 'Arguments',
+      help: 'Passed to the command of the container.',
+      example: yamlExamples.containerArgs,
+    },
+    {
+      path: `${statefulSetPath}.workingDir`,
+      title: 'Working directory',
+      help: 'The directory in which the command starts.',
+      example: '/data',
+    },
   ],
 }
 
-const metadataFold: FormRow = {
+const metadataSection: FormRow = {
   title: 'Labels and annotations',
   entries: [
-    defineField(
-      'controlPlane.advanced.globalMetadata.annotations',
-      'Annotations for all objects',
-      'On nearly every object that the chart creates.',
-      yamlExamples.annotations,
-    ),
-    defineField(
-      `${statefulSet}.pods.labels`,
-      'Control-plane pod labels',
-      'Usable in selectors. app and release are reserved.',
-      yamlExamples.labels,
-    ),
-    defineField(
-      `${statefulSet}.pods.annotations`,
-      'Control-plane pod annotations',
-      'Changes restart the pods.',
-      yamlExamples.podAnnotations,
-    ),
-    defineField(
-      `${etcd}.pods.labels`,
-      'etcd pod labels',
-      'Added to the pod of each member.',
-      yamlExamples.labels,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${etcd}.pods.annotations`,
-      'etcd pod annotations',
-      'Changes restart the etcd members.',
-      yamlExamples.podAnnotations,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${statefulSet}.labels`,
-      'Control-plane workload labels',
-      'On the StatefulSet or Deployment, not on its pods.',
-      yamlExamples.labels,
-    ),
-    defineField(
-      `${statefulSet}.annotations`,
-      'Control-plane workload annotations',
-      'For tools that watch the StatefulSet or Deployment.',
-      yamlExamples.annotations,
-    ),
-    defineField(
-      `${etcd}.labels`,
-      'etcd StatefulSet labels',
-      'Not applied to the pods.',
-      yamlExamples.labels,
-      hasEtcdPods,
-    ),
-    defineField(
-      `${etcd}.annotations`,
-      'etcd StatefulSet annotations',
-      'For tools that watch the etcd StatefulSet.',
-      yamlExamples.annotations,
-      hasEtcdPods,
-    ),
+    {
+      path: 'controlPlane.advanced.globalMetadata.annotations',
+      title: 'Annotations for all objects',
+      help: 'On nearly every object that the chart creates.',
+      example: yamlExamples.annotations,
+    },
+    {
+      path: `${statefulSetPath}.pods.labels`,
+      title: 'Control-plane pod labels',
+      help: 'Usable in selectors. app and release are reserved.',
+      example: yamlExamples.labels,
+    },
+    {
+      path: `${statefulSetPath}.pods.annotations`,
+      title: 'Control-plane pod annotations',
+      help: 'Changes restart the pods.',
+      example: yamlExamples.podAnnotations,
+    },
+    {
+      path: `${etcdStatefulSetPath}.pods.labels`,
+      title: 'etcd pod labels',
+      help: 'Added to the pod of each member.',
+      example: yamlExamples.labels,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${etcdStatefulSetPath}.pods.annotations`,
+      title: 'etcd pod annotations',
+      help: 'Changes restart the etcd members.',
+      example: yamlExamples.podAnnotations,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${statefulSetPath}.labels`,
+      title: 'Control-plane workload labels',
+      help: 'On the StatefulSet or Deployment, not on its pods.',
+      example: yamlExamples.labels,
+    },
+    {
+      path: `${statefulSetPath}.annotations`,
+      title: 'Control-plane workload annotations',
+      help: 'For tools that watch the StatefulSet or Deployment.',
+      example: yamlExamples.annotations,
+    },
+    {
+      path: `${etcdStatefulSetPath}.labels`,
+      title: 'etcd StatefulSet labels',
+      help: 'Not applied to the pods.',
+      example: yamlExamples.labels,
+      when: hasEtcdPods,
+    },
+    {
+      path: `${etcdStatefulSetPath}.annotations`,
+      title: 'etcd StatefulSet annotations',
+      help: 'For tools that watch the etcd StatefulSet.',
+      example: yamlExamples.annotations,
+      when: hasEtcdPods,
+    },
   ],
 }
 
-const dnsFold: FormRow = {
+const dnsSection: FormRow = {
   title: 'DNS and service links',
   entries: [
     {
-      path: `${statefulSet}.dnsPolicy`,
+      path: `${statefulSetPath}.dnsPolicy`,
       title: 'DNS policy',
       help: 'With None, only the name servers below are used.',
       options: ['', 'ClusterFirst', 'Default', 'ClusterFirstWithHostNet', 'None'],
     },
-    defineField(
-      `${statefulSet}.dnsConfig.nameservers`,
-      'Name servers',
-      'IP addresses of up to 3 DNS servers.',
-      yamlExamples.nameservers,
-    ),
-    defineField(
-      `${statefulSet}.dnsConfig.searches`,
-      'Search domains',
-      'Tried for short names.',
-      yamlExamples.searches,
-    ),
-    defineField(
-      `${statefulSet}.dnsConfig.options`,
-      'Resolver options',
-      'Added to resolv.conf, such as ndots.',
-      yamlExamples.dnsOptions,
-    ),
-    defineField(
-      `${statefulSet}.hostAliases`,
-      'Host aliases',
-      'For names that are not in DNS.',
-      yamlExamples.hostAliases,
-    ),
-    defineField(
-      `${statefulSet}.enableServiceLinks`,
-      'Service links',
-      'Adds variables for each Service of the namespace.',
-    ),
-    defineField(
-      `${etcd}.enableServiceLinks`,
-      'Service links for etcd',
-      'Adds these variables to the etcd pods.',
-      undefined,
-      hasEtcdPods,
-    ),
+    {
+      path: `${statefulSetPath}.dnsConfig.nameservers`,
+      title: 'Name servers',
+      help: 'IP addresses of up to 3 DNS servers.',
+      example: yamlExamples.nameservers,
+    },
+    {
+      path: `${statefulSetPath}.dnsConfig.searches`,
+      title: 'Search domains',
+      help: 'Tried for short names.',
+      example: yamlExamples.searches,
+    },
+    {
+      path: `${statefulSetPath}.dnsConfig.options`,
+      title: 'Resolver options',
+      help: 'Added to resolv.conf, such as ndots.',
+      example: yamlExamples.dnsOptions,
+    },
+    {
+      path: `${statefulSetPath}.hostAliases`,
+      title: 'Host aliases',
+      help: 'For names that are not in DNS.',
+      example: yamlExamples.hostAliases,
+    },
+    {
+      path: `${statefulSetPath}.enableServiceLinks`,
+      title: 'Service links',
+      help: 'Adds variables for each Service of the namespace.',
+    },
+    {
+      path: `${etcdStatefulSetPath}.enableServiceLinks`,
+      title: 'Service links for etcd',
+      help: 'Adds these variables to the etcd pods.',
+      when: hasEtcdPods,
+    },
   ],
 }
 
-const containersFold: FormRow = {
+const containersSection: FormRow = {
   title: 'Init and sidecar containers',
   entries: [
-    defineField(
-      `${statefulSet}.initContainers`,
-      'Init containers',
-      'The control plane starts after they finish.',
-      yamlExamples.initContainers,
-    ),
-    defineField(
-      `${statefulSet}.sidecarContainers`,
-      'Sidecar containers',
-      'Run in every pod and add to its resource usage.',
-      yamlExamples.sidecarContainers,
-    ),
+    {
+      path: `${statefulSetPath}.initContainers`,
+      title: 'Init containers',
+      help: 'The control plane starts after they finish.',
+      example: yamlExamples.initContainers,
+    },
+    {
+      path: `${statefulSetPath}.sidecarContainers`,
+      title: 'Sidecar containers',
+      help: 'Run in every pod and add to its resource usage.',
+      example: yamlExamples.sidecarContainers,
+    },
   ],
 }
 
 const monitorPath = 'controlPlane.serviceMonitor'
 
-const serviceMonitorFold: FormRow = {
+const serviceMonitorSection: FormRow = {
   title: 'ServiceMonitor for Prometheus',
   entries: [
-    defineField(
-      `${monitorPath}.enabled`,
-      'Create a ServiceMonitor',
-      'The host cluster needs the Prometheus Operator.',
-    ),
-    defineField(
-      `${monitorPath}.labels`,
-      'ServiceMonitor labels',
-      'Must match the selector of your Prometheus.',
-      'release: prometheus',
-      whenSettingIsTrue(`${monitorPath}.enabled`),
-    ),
+    {
+      path: `${monitorPath}.enabled`,
+      title: 'Create a ServiceMonitor',
+      help: 'The host cluster needs the Prometheus Operator.',
+    },
+    {
+      path: `${monitorPath}.labels`,
+      title: 'ServiceMonitor labels',
+      help: 'Must match the selector of your Prometheus.',
+      example: 'release: prometheus',
+      when: whenSettingIsTrue(`${monitorPath}.enabled`),
+    },
   ],
 }
 
-const telemetryFold: FormRow = {
+const telemetrySection: FormRow = {
   title: 'Telemetry and log format',
   entries: [
-    defineField('telemetry.enabled', 'Send usage data', 'Sent to vCluster Labs.'),
+    { path: 'telemetry.enabled', title: 'Send usage data', help: 'Sent to vCluster Labs.' },
     {
       path: 'logging.encoding',
       title: 'Log format',
@@ -255,7 +252,7 @@ const telemetryFold: FormRow = {
 }
 
 const runtimeClassField: FieldEntry = {
-  path: `${statefulSet}.runtimeClassName`,
+  path: `${statefulSetPath}.runtimeClassName`,
   title: 'Runtime class',
   help: 'Must exist, or the pods will not start.',
   example: 'gvisor',
@@ -264,37 +261,39 @@ const runtimeClassField: FieldEntry = {
 }
 
 const probeTimings = [
-  ['failureThreshold', 'Failure threshold', 'Consecutive failed checks before the probe fails.'],
-  ['periodSeconds', 'Period (s)', 'Seconds between checks.'],
-  ['timeoutSeconds', 'Timeout (s)', 'Seconds until a check counts as failed.'],
-] as const
+  {
+    key: 'failureThreshold',
+    title: 'Failure threshold',
+    help: 'Consecutive failed checks before the probe fails.',
+  },
+  { key: 'periodSeconds', title: 'Period (s)', help: 'Seconds between checks.' },
+  { key: 'timeoutSeconds', title: 'Timeout (s)', help: 'Seconds until a check counts as failed.' },
+]
 
 /**
  * Builds the table row with the switch and timing of a probe. The timing is shown only while the probe is on,
  * and exists since chart 0.26.
  */
 function buildProbeRow(id: string, title: string, help: string): FormTableRow {
-  const path = `${statefulSet}.probes.${id}`
-  const when = whenSettingIsTrue(`${path}.enabled`)
-  const cells = probeTimings.map(([key, name, effect]) => {
-    const entry: FieldEntry = { path: `${path}.${key}`, title: name, help: effect, format: 'positive', when }
-    return [key, { entries: [entry] }] as const
-  })
-  return {
-    id,
-    title,
-    cells: {
-      enabled: { entries: [defineField(`${path}.enabled`, title, help)] },
-      ...Object.fromEntries(cells),
-    },
+  const probePath = `${statefulSetPath}.probes.${id}`
+  const isProbeOn = whenSettingIsTrue(`${probePath}.enabled`)
+  const cells: Record<string, FormTableCell> = {
+    enabled: { entries: [{ path: `${probePath}.enabled`, title, help }] },
   }
+  for (const { key, ...texts } of probeTimings) {
+    cells[key] = { entries: [{ path: `${probePath}.${key}`, ...texts, format: 'positive', when: isProbeOn }] }
+  }
+  return { id, title, cells }
 }
 
-const livenessPath = `${statefulSet}.probes.livenessProbe`
+const livenessPath = `${statefulSetPath}.probes.livenessProbe`
 
 const probesTable: FormTable = {
   rowTitle: 'Probe',
-  columns: [{ id: 'enabled', title: 'Enabled' }, ...probeTimings.map(([id, title]) => ({ id, title }))],
+  columns: [
+    { id: 'enabled', title: 'Enabled' },
+    ...probeTimings.map(({ key, title }) => ({ id: key, title })),
+  ],
   rows: [
     buildProbeRow('startupProbe', 'Startup probe', 'Gives the control plane time to start.'),
     buildProbeRow('readinessProbe', 'Readiness probe', 'Sends requests only to pods that can serve them.'),
@@ -334,25 +333,25 @@ export const podsAndImageStep: Step = {
               example: 'registry.internal.example',
               format: 'image-registry',
             },
-            defineField(
-              'controlPlane.coredns.deployment.image',
-              'CoreDNS image',
-              'If this is empty, vCluster chooses the image.',
-              'coredns/coredns:1.12.1',
-              runsDnsPods,
-            ),
-            defineField(
-              'controlPlane.advanced.serviceAccount.imagePullSecrets',
-              'Image pull secrets',
-              'Also added to tenant pods.',
-              yamlExamples.pullSecrets,
-            ),
-            defineField(
-              'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
-              'Image pull secrets for workloads',
-              'Added only to tenant pods.',
-              yamlExamples.pullSecrets,
-            ),
+            {
+              path: 'controlPlane.coredns.deployment.image',
+              title: 'CoreDNS image',
+              help: 'If this is empty, vCluster chooses the image.',
+              example: 'coredns/coredns:1.12.1',
+              when: runsDnsPods,
+            },
+            {
+              path: 'controlPlane.advanced.serviceAccount.imagePullSecrets',
+              title: 'Image pull secrets',
+              help: 'Also added to tenant pods.',
+              example: yamlExamples.pullSecrets,
+            },
+            {
+              path: 'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
+              title: 'Image pull secrets for workloads',
+              help: 'Added only to tenant pods.',
+              example: yamlExamples.pullSecrets,
+            },
           ],
         },
       ],
@@ -360,14 +359,14 @@ export const podsAndImageStep: Step = {
     {
       title: 'Pods',
       collapsibleSections: [
-        securityFold,
-        commandFold,
-        metadataFold,
-        dnsFold,
-        containersFold,
+        securitySection,
+        commandSection,
+        metadataSection,
+        dnsSection,
+        containersSection,
         { title: 'Runtime class', entries: [runtimeClassField] },
-        serviceMonitorFold,
-        telemetryFold,
+        serviceMonitorSection,
+        telemetrySection,
       ],
     },
     { title: 'Probes', table: probesTable },

@@ -4,8 +4,9 @@ import { inputOf } from '../../actions/wander.fixture.ts'
 import { nodeSpreadQuestions } from '../../form/components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
-import { withEtcdAntiAffinity, defineSpreadQuestion } from './anti-affinity.ts'
+import { withEtcdAntiAffinity } from './anti-affinity.ts'
 import type { ConfigPatch } from '../../../core/config.ts'
+import { defineSpreadQuestion } from './topology-spread.ts'
 
 const [host, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
 const release = 'my-vcluster'

@@ -1,71 +1,39 @@
 import {
   affinityListKeys,
   asMap,
-  getCorednsLabels,
   isSameJson,
   getAtPath,
   isObject,
   type Json,
   type JsonObject,
   asList,
-  parseMinorNumber,
   buildOnePodPerNodeTerm,
-  requiredZoneCount,
   unsetAtPath,
 } from '../../../core/index.ts'
-import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
-import type { AnswerOption, QuestionEntry } from '../../form/step.ts'
-import type { Config } from '../../../core/config.ts'
+import type { QuestionEntry } from '../../form/step.ts'
+import {
+  antiAffinitySummaryOptions,
+  doLabelsSelectApp,
+  hasExactlyKeys,
+  listSpreadAnswers,
+  nodeTopologyKey,
+  noSpread,
+  spreadPreferred,
+  spreadRequired,
+  type SpreadStrength,
+} from './spread-answers.ts'
 
-// Declares the questions that keep the pods of a component apart: with pod anti-affinity, or with a topology
-// spread constraint. Each question edits only the one term or constraint that the wizard writes, and leaves
-// the user's other rules alone.
+// Declares the question that keeps the pods of a component on different nodes with pod anti-affinity. It
+// edits only the one term that the wizard writes, and leaves the user's other terms alone.
 
-/** How strictly pods are kept apart: required, so that a pod may stay Pending, or preferred. */
-type Strength = 'always' | 'if-possible'
-
-const hostnameKey = 'kubernetes.io/hostname'
-const zoneKey = 'topology.kubernetes.io/zone'
-
-const listKeyByStrength = {
-  always: affinityListKeys.required,
-  'if-possible': affinityListKeys.preferred,
-} as const
-const strengths = ['always', 'if-possible'] as const
-const maxWeight = 100
-
-const getChildMap = (value: Json | undefined, key: string): JsonObject => asMap(asMap(value)[key])
-const hasExactKeys = (value: Json | undefined, ...keys: readonly string[]): value is JsonObject =>
-  isObject(value) &&
-  Object.keys(value).length === keys.length &&
-  keys.every((key) => Object.hasOwn(value, key))
-
-/** Checks whether labels select an app, with any release name or, as in vCluster's guide, with none. */
-const selectsApp = (labels: Json | undefined, app: Json | undefined): boolean =>
-  (hasExactKeys(labels, 'app', 'release') || hasExactKeys(labels, 'app')) && labels['app'] === app
-
-/** Checks whether a term is the one that the wizard writes for an app. */
-function isWizardTerm(term: Json | undefined, app: string): boolean {
-  if (!hasExactKeys(term, 'labelSelector', 'topologyKey') || term['topologyKey'] !== hostnameKey) return false
-  const { labelSelector } = term
-  if (!hasExactKeys(labelSelector, 'matchLabels')) return false
-  return selectsApp(labelSelector['matchLabels'], app)
-}
-
-interface TermPosition {
-  readonly strength: Strength
-  readonly index: number
-}
-
-/** Finds the wizard's term for an app (`vcluster`, `vcluster-etcd`), required terms first. */
-function findTerm(affinity: Json | undefined, app: string): TermPosition | null {
-  const antiAffinity = getChildMap(affinity, 'podAntiAffinity')
-  for (const strength of strengths)
-    for (const [index, item] of asList(antiAffinity[listKeyByStrength[strength]]).entries())
-      if (isWizardTerm(strength === 'always' ? item : getChildMap(item, 'podAffinityTerm'), app))
-        return { strength, index }
-  return null
+interface AntiAffinityOptions {
+  readonly choice: string
+  /** The label `app` of the pods: `vcluster` or `vcluster-etcd`. */
+  readonly app: string
+  /** The dotted path of the section that has the key `affinity`. */
+  readonly scheduling: string
+  readonly help: string
 }
 
 interface PodLabels {
@@ -73,214 +41,158 @@ interface PodLabels {
   readonly release: string
 }
 
-function buildTerm(strength: Strength, { app, release }: PodLabels, oldTerm: Json | undefined): Json {
-  if (strength === 'always') return buildOnePodPerNodeTerm({ app, release })
-  const { weight } = asMap(oldTerm)
-  return buildOnePodPerNodeTerm({ app, release }, typeof weight === 'number' ? weight : maxWeight)
+/**
+ * Where a term is in `podAntiAffinity`, which has one list for required terms and one for preferred terms.
+ */
+interface TermPosition {
+  readonly strength: SpreadStrength
+  readonly index: number
 }
 
-function withoutTerm(rules: JsonObject, { strength, index }: TermPosition): JsonObject {
-  const key = listKeyByStrength[strength]
-  const otherTerms = asList(rules[key]).toSpliced(index, 1)
-  return otherTerms.length > 0 ? { ...rules, [key]: otherTerms } : unsetAtPath(rules, [key])
-}
+const listKeyByStrength = {
+  [spreadRequired]: affinityListKeys.required,
+  [spreadPreferred]: affinityListKeys.preferred,
+} as const
 
-/** Adds or replaces the wizard's term, which keeps its position if it stays in the same list. */
-function withTerm(
-  rules: JsonObject,
-  position: TermPosition | null,
-  pods: PodLabels,
-  strength: Strength,
-): JsonObject {
-  const key = listKeyByStrength[strength]
-  const list = asList(rules[key])
-  if (position?.strength === strength)
-    return { ...rules, [key]: list.with(position.index, buildTerm(strength, pods, list[position.index])) }
-  const otherRules = position ? withoutTerm(rules, position) : rules
-  return { ...otherRules, [key]: [...list, buildTerm(strength, pods, undefined)] }
-}
-
-/** Adds or changes the wizard's term, or removes it if `strength` is null. Other terms stay unchanged. */
-function writeTerm(affinity: Json | undefined, pods: PodLabels, strength: Strength | null): JsonObject {
-  const { podAntiAffinity, ...otherAffinities } = asMap(affinity)
-  const position = findTerm(affinity, pods.app)
-  let rules = asMap(podAntiAffinity)
-  if (strength) rules = withTerm(rules, position, pods, strength)
-  else if (position) rules = withoutTerm(rules, position)
-  return Object.keys(rules).length > 0 ? { ...otherAffinities, podAntiAffinity: rules } : otherAffinities
-}
-
-/** The chart adds a preferred anti-affinity for this app if the values set none (etcd-statefulset.yaml). */
-const etcdApp = 'vcluster-etcd'
-
-const answerOptions = {
-  always: (): AnswerOption => ({ value: 'always', title: t`Required` }),
-  'if-possible': (): AnswerOption => ({ value: 'if-possible', title: t`Preferred` }),
-  none: (): AnswerOption => ({ value: 'none', title: t`None` }),
-}
-
-interface AntiAffinityOptions {
-  /** The ID of the question. */
-  readonly choice: string
-  /** The label `app` of its pods. */
-  readonly app: string
-  /** Dotted path of the object with affinity and constraints. */
-  readonly scheduling: string
-  readonly help: string
-}
+const maxWeight = 100
 
 /**
- * The summary lists the anti-affinity of all components together, because a single row would seem to apply to
- * all of them.
+ * The chart adds a preferred anti-affinity for this app if the values set no affinity
+ * (etcd-statefulset.yaml).
  */
-const sharedSummaryRules = { listedWithGroup: 'anti-affinity' }
-
-/** Returns the answer that an affinity stands for, or null if it has custom rules. */
-export function readAntiAffinityAnswer(affinity: Json | undefined, app: string): string | null {
-  const position = findTerm(affinity, app)
-  if (position) return position.strength
-  const hasRules = isObject(affinity) && Object.keys(affinity).length > 0
-  // Without any affinity, the chart itself prefers different nodes for etcd.
-  if (app === etcdApp) return hasRules ? null : 'if-possible'
-  return hasRules && isObject(affinity['podAntiAffinity']) ? null : 'none'
-}
+const etcdAppLabel = 'vcluster-etcd'
 
 /**
  * Asks whether pods of a workload can share a node, and stores the answer in one affinity term. "None" is not
- * offered for etcd, because the chart then adds its own.
+ * offered for etcd, because the chart then adds its own term.
  */
-export function defineAntiAffinityQuestion({
-  choice,
-  app,
-  scheduling,
-  help,
-}: AntiAffinityOptions): QuestionEntry {
-  const path = `${scheduling}.affinity`
-  const isPreferredByChart = app === etcdApp
+export function defineAntiAffinityQuestion(options: AntiAffinityOptions): QuestionEntry {
+  const affinityPath = `${options.scheduling}.affinity`
+  const isEtcd = options.app === etcdAppLabel
   return {
-    questionId: choice,
-    paths: [path],
+    questionId: options.choice,
+    paths: [affinityPath],
     title: 'Anti-affinity',
-    summary: sharedSummaryRules,
-    help,
-    answers: () => [
-      answerOptions.always(),
-      answerOptions['if-possible'](),
-      ...(isPreferredByChart ? [] : [answerOptions.none()]),
-    ],
-    read: ({ view }) => readAntiAffinityAnswer(getDottedValue(view.effective, path), app),
-    applyAnswer: ({ config, view }, value) => {
-      const affinity = getDottedValue(view.effective, path)
-      // The chart already prefers different nodes.
-      const isDefault = isPreferredByChart && value === 'if-possible' && hasOnlyWizardTerm(affinity, app)
-      const strength = value === 'none' || isDefault ? null : (value as Strength)
-      const newAffinity = writeTerm(affinity, { app, release: config.release.name }, strength)
-      return [buildSetOrUnsetEdit(path, Object.keys(newAffinity).length > 0 ? newAffinity : undefined)]
+    summary: antiAffinitySummaryOptions,
+    help: options.help,
+    answers: () =>
+      isEtcd ? listSpreadAnswers().filter(({ value }) => value !== noSpread) : listSpreadAnswers(),
+    read: ({ view }) => readAntiAffinityAnswer(getDottedValue(view.effective, affinityPath), options.app),
+    applyAnswer: ({ config, view }, answer) => {
+      const podLabels = { app: options.app, release: config.release.name }
+      const newAffinity = applyAnswerToAffinity(
+        getDottedValue(view.effective, affinityPath),
+        podLabels,
+        answer,
+      )
+      return [buildSetOrUnsetEdit(affinityPath, hasAnyKey(newAffinity) ? newAffinity : undefined)]
     },
   }
 }
 
-/** Checks whether an affinity contains nothing but the wizard's term. */
-function hasOnlyWizardTerm(affinity: Json | undefined, app: string): boolean {
-  // The release name does not matter for removing the term.
-  const affinityWithoutTerm = writeTerm(affinity, { app, release: '' }, null)
-  return Object.keys(affinityWithoutTerm).length === 0
+/** Returns the answer that an affinity stands for, or null if it has custom rules. */
+export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: string): string | null {
+  const position = findWizardTerm(affinity, appLabel)
+  if (position) return position.strength
+  // Without any affinity, the chart itself prefers different nodes for etcd.
+  if (appLabel === etcdAppLabel) return hasAnyKey(asMap(affinity)) ? null : spreadPreferred
+  const hasCustomAntiAffinity = isObject(asMap(affinity)['podAntiAffinity'])
+  return hasCustomAntiAffinity ? null : noSpread
 }
 
 /**
- * Setting any affinity for etcd replaces the chart's preferred anti-affinity, so this adds that rule
- * explicitly, unless a required one makes it redundant. Returns undefined if the chart default is enough.
+ * Any affinity for etcd replaces the chart's preferred anti-affinity, so this spells that term out in an
+ * affinity that has no anti-affinity. Next to a required term, it is redundant and is removed. Returns
+ * undefined if the chart default is enough.
  */
 export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
-  const defaultAffinity = writeTerm(undefined, { app: etcdApp, release }, 'if-possible')
-  if (!isObject(affinity) || isSameJson(affinity, defaultAffinity)) return undefined
-  const path = ['podAntiAffinity', listKeyByStrength['if-possible']]
-  const isRedundant =
-    findTerm(affinity, etcdApp)?.strength === 'always' &&
-    isSameJson(getAtPath(affinity, path), getAtPath(defaultAffinity, path))
-  return isRedundant ? unsetAtPath(affinity, path) : { ...defaultAffinity, ...affinity }
+  const chartAffinity = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
+  if (!isObject(affinity) || isSameJson(affinity, chartAffinity)) return undefined
+  const preferredTermsPath = ['podAntiAffinity', affinityListKeys.preferred]
+  const hasRequiredTerm = findWizardTerm(affinity, etcdAppLabel)?.strength === spreadRequired
+  const prefersOnlyChartTerm = isSameJson(
+    getAtPath(affinity, preferredTermsPath),
+    getAtPath(chartAffinity, preferredTermsPath),
+  )
+  if (hasRequiredTerm && prefersOnlyChartTerm) return unsetAtPath(affinity, preferredTermsPath)
+  return { ...chartAffinity, ...affinity }
 }
 
-const whenUnsatisfiableByStrength = { always: 'DoNotSchedule', 'if-possible': 'ScheduleAnyway' } as const
-
-/**
- * Returns the labels that select the pods of a workload. Those of CoreDNS (`app` is null) do not include the
- * release name.
- */
-const getPodLabels = (app: string | null, { chart, release }: Config): JsonObject =>
-  app === null ? getCorednsLabels(parseMinorNumber(chart) ?? Infinity) : { app, release: release.name }
-
-/** Checks whether a constraint spreads exactly these pods across a topology. */
-function isSpreadConstraint(item: Json, topologyKey: string, labels: JsonObject): item is JsonObject {
-  if (!isObject(item) || item['topologyKey'] !== topologyKey) return false
-  const selectedLabels = getChildMap(getChildMap(item, 'labelSelector'), 'matchLabels')
-  return 'app' in labels
-    ? selectsApp(selectedLabels, labels['app'])
-    : hasExactKeys(selectedLabels, ...Object.keys(labels))
+function applyAnswerToAffinity(affinity: Json | undefined, podLabels: PodLabels, answer: string): JsonObject {
+  const affinityWithoutTerm = withoutWizardTerm(affinity, podLabels.app)
+  if (answer === noSpread) return affinityWithoutTerm
+  const isChartDefault = podLabels.app === etcdAppLabel && answer === spreadPreferred
+  // The chart applies its default only if there are no other rules.
+  if (isChartDefault && !hasAnyKey(affinityWithoutTerm)) return affinityWithoutTerm
+  return withWizardTerm(affinity, podLabels, answer as SpreadStrength)
 }
 
-interface SpreadOptions {
-  /** The ID of the question. */
-  readonly choice: string
-  /** The label `app`; null for CoreDNS. */
-  readonly app: string | null
-  /** Dotted path of the constraints. */
-  readonly path: string
-  readonly over: 'nodes' | 'zones'
-  /** With the answer "Required", these fields replace those of the user. */
-  readonly required?: JsonObject
-  readonly help: string
-}
-
-/** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
-export function defineSpreadQuestion({
-  choice,
-  app,
-  path,
-  over,
-  help,
-  required,
-}: SpreadOptions): QuestionEntry {
-  const topologyKey = over === 'nodes' ? hostnameKey : zoneKey
-  return {
-    questionId: choice,
-    paths: [path],
-    title: over === 'nodes' ? 'Anti-affinity' : 'Topology spread',
-    ...(over === 'nodes' && { summary: sharedSummaryRules }),
-    help,
-    answers: () => [answerOptions.always(), answerOptions['if-possible'](), answerOptions.none()],
-    read: ({ config, view }) => {
-      const constraint = asList(getDottedValue(view.effective, path)).find((item) =>
-        isSpreadConstraint(item, topologyKey, getPodLabels(app, config)),
-      )
-      if (!isObject(constraint)) return 'none'
-      return constraint['whenUnsatisfiable'] === 'ScheduleAnyway' ? 'if-possible' : 'always'
-    },
-    applyAnswer: ({ config, view }, value) => {
-      const constraints = asList(getDottedValue(view.effective, path))
-      const labels = getPodLabels(app, config)
-      const oldIndex = constraints.findIndex((item) => isSpreadConstraint(item, topologyKey, labels))
-      const baseConstraint = value === 'always' && required ? required : constraints[oldIndex]
-      const hasZones = over === 'zones' && (config.cluster.zones ?? 0) >= requiredZoneCount
-      const { minDomains = hasZones ? requiredZoneCount : undefined, ...otherFields } = asMap(baseConstraint)
-
-      // A second constraint for the same pods would overrule the answer, so all of them are removed first.
-      let newConstraints = constraints.filter((item) => !isSpreadConstraint(item, topologyKey, labels))
-      if (value !== 'none') {
-        // An existing constraint keeps its position. A new one goes last for zones, and first for nodes.
-        const newIndex = oldIndex < 0 && over === 'zones' ? newConstraints.length : Math.max(oldIndex, 0)
-        newConstraints = newConstraints.toSpliced(newIndex, 0, {
-          maxSkew: 1,
-          ...otherFields,
-          // Kubernetes accepts `minDomains` only with DoNotSchedule.
-          ...(value === 'always' && minDomains !== undefined && { minDomains }),
-          topologyKey,
-          whenUnsatisfiable: whenUnsatisfiableByStrength[value as Strength],
-          labelSelector: { matchLabels: labels },
-        })
-      }
-      // For CoreDNS, an empty list removes the chart's default constraint.
-      return [{ op: 'set', path: path.split('.'), value: newConstraints }]
-    },
+/** Adds or replaces the wizard's term, which keeps its position if it stays in the same list. */
+function withWizardTerm(
+  affinity: Json | undefined,
+  podLabels: PodLabels,
+  strength: SpreadStrength,
+): JsonObject {
+  const { podAntiAffinity, ...otherAffinities } = asMap(affinity)
+  const termLists = asMap(podAntiAffinity)
+  const listKey = listKeyByStrength[strength]
+  const terms = asList(termLists[listKey])
+  const position = findWizardTerm(affinity, podLabels.app)
+  if (position?.strength === strength) {
+    const newTerms = terms.with(position.index, buildTerm(strength, podLabels, terms[position.index]))
+    return { ...otherAffinities, podAntiAffinity: { ...termLists, [listKey]: newTerms } }
   }
+  const remainingLists = position ? withoutTerm(termLists, position) : termLists
+  const newTerms = [...terms, buildTerm(strength, podLabels)]
+  return { ...otherAffinities, podAntiAffinity: { ...remainingLists, [listKey]: newTerms } }
+}
+
+/** Removes the wizard's term, and `podAntiAffinity` too if that is then empty. */
+function withoutWizardTerm(affinity: Json | undefined, appLabel: string): JsonObject {
+  const { podAntiAffinity, ...otherAffinities } = asMap(affinity)
+  const termLists = asMap(podAntiAffinity)
+  const position = findWizardTerm(affinity, appLabel)
+  const remainingLists = position ? withoutTerm(termLists, position) : termLists
+  return hasAnyKey(remainingLists) ? { ...otherAffinities, podAntiAffinity: remainingLists } : otherAffinities
+}
+
+function withoutTerm(termLists: JsonObject, { strength, index }: TermPosition): JsonObject {
+  const listKey = listKeyByStrength[strength]
+  const otherTerms = asList(termLists[listKey]).toSpliced(index, 1)
+  return otherTerms.length > 0 ? { ...termLists, [listKey]: otherTerms } : unsetAtPath(termLists, [listKey])
+}
+
+/** Builds a required term, or a preferred one, which has a weight and keeps that of `oldTerm`. */
+function buildTerm(strength: SpreadStrength, { app, release }: PodLabels, oldTerm?: Json): Json {
+  if (strength === spreadRequired) return buildOnePodPerNodeTerm({ app, release })
+  const oldWeight = asMap(oldTerm)['weight']
+  const weight = typeof oldWeight === 'number' ? oldWeight : maxWeight
+  return buildOnePodPerNodeTerm({ app, release }, weight)
+}
+
+/** Finds the term that the wizard writes for an app, first among the required terms. */
+function findWizardTerm(affinity: Json | undefined, appLabel: string): TermPosition | null {
+  const termLists = asMap(asMap(affinity)['podAntiAffinity'])
+  for (const strength of [spreadRequired, spreadPreferred] as const) {
+    for (const [index, item] of asList(termLists[listKeyByStrength[strength]]).entries()) {
+      // A preferred term is wrapped in an object with its weight.
+      const term = strength === spreadRequired ? item : asMap(item)['podAffinityTerm']
+      if (isWizardTerm(term, appLabel)) return { strength, index }
+    }
+  }
+  return null
+}
+
+function isWizardTerm(term: Json | undefined, appLabel: string): boolean {
+  if (!hasExactlyKeys(term, ['labelSelector', 'topologyKey']) || term['topologyKey'] !== nodeTopologyKey)
+    return false
+  const { labelSelector } = term
+  return (
+    hasExactlyKeys(labelSelector, ['matchLabels']) &&
+    doLabelsSelectApp(labelSelector['matchLabels'], appLabel)
+  )
+}
+
+function hasAnyKey(map: JsonObject): boolean {
+  return Object.keys(map).length > 0
 }

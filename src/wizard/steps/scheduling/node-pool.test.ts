@@ -83,7 +83,7 @@ test.each<[Json | undefined, boolean, boolean]>([
 test('the labels of spot nodes are replaced in every term, and other rules stay', () => {
   const [old, byName] = [notIn('karpenter.sh/capacity-type', 'spot'), { matchFields: [large] }]
   const preemptible = notIn('cloud.google.com/gke-preemptible', 'true')
-  expect(withSpotNodesExcluded(onNodes([old], [large]), 'gke', true)).toEqual(
+  expect(withSpotNodesExcluded(onNodes([old], [large]), 'gke', { isAutoMode: true })).toEqual(
     onNodes([gkeSpot], [gkeSpot, large]),
   )
   expect(withSpotNodesExcluded(undefined, 'gke')).toEqual(onNodes([gkeSpot, preemptible]))

@@ -4,6 +4,7 @@ import {
   formatValidators,
   isObject,
   type Json,
+  type JsonObject,
   asList,
   getPoolLabel,
   poolLabels,
@@ -15,81 +16,84 @@ import { toTextOrFallback } from '../../form/words.ts'
 // Lets form fields edit the node pool on which a component runs. The pool is one label in the node selector,
 // and optionally one toleration for its taint. A `Lens` reads and writes such a part of a setting.
 
-export type NodePool = readonly [label: string, name: Json]
+/** A node pool as an entry of a node selector: `karpenter.sh/nodepool: vclusters`. */
+export interface NodePool {
+  readonly labelKey: string
+  readonly name: Json
+}
 
-/** The label for a pool if the platform is not known. */
-const defaultPoolLabel = getPoolLabel(null)
+interface LabelOrTaint {
+  readonly key: string
+  readonly value: string | undefined
+  readonly effect: string | undefined
+}
 
-const listLabels = (selector: Json | undefined) => Object.entries(asMap(selector))
+const unknownPlatform = null
+const defaultPoolLabel = getPoolLabel(unknownPlatform)
+
+/** Matches `dedicated=system:NoSchedule`, of which only the key is required. */
+const labelOrTaintPattern =
+  /^(?<key>[^=:]+)(?:=(?<value>[^:]+))?(?::(?<effect>NoSchedule|PreferNoSchedule|NoExecute))?$/
+
+/** Matches a key such as `dedicated`, but not an empty one or `node.kubernetes.io/not-ready`. */
+const poolTaintKeyPattern = /^(?!node\.kubernetes\.io\/)./
 
 /** Finds the label in a node selector that names a pool. A well-known pool label wins over others. */
 export function findNodePool(selector: Json | undefined): NodePool | undefined {
-  const labels = listLabels(selector)
-  return labels.find(([label]) => poolLabels.includes(label)) ?? labels.find(([label]) => canNamePool(label))
+  const candidates = Object.entries(asMap(selector)).map(([labelKey, name]) => ({ labelKey, name }))
+  const wellKnownPool = candidates.find(({ labelKey }) => poolLabels.includes(labelKey))
+  return wellKnownPool ?? candidates.find(({ labelKey }) => canNamePool(labelKey))
 }
 
 /** Replaces the pool in a node selector. Without a new pool, it removes every label that could name one. */
 export function withNodePool(selector: Json | undefined, pool: NodePool | undefined): Json | undefined {
-  const [oldLabel] = findNodePool(selector) ?? []
-  const otherLabels = listLabels(selector).filter(([label]) =>
-    pool ? label !== oldLabel : !canNamePool(label),
-  )
-  const labels = pool ? [pool, ...otherLabels] : otherLabels
-  return labels.length > 0 ? Object.fromEntries(labels) : undefined
+  const labels = Object.entries(asMap(selector))
+  if (!pool) {
+    const remainingLabels = labels.filter(([key]) => !canNamePool(key))
+    return remainingLabels.length > 0 ? Object.fromEntries(remainingLabels) : undefined
+  }
+  const oldLabelKey = findNodePool(selector)?.labelKey
+  const otherLabels = labels.filter(([key]) => key !== oldLabelKey)
+  return { [pool.labelKey]: pool.name, ...Object.fromEntries(otherLabels) }
 }
 
-/**
- * Splits `key=value:effect`, of which only the key is required. Returns no parts if Kubernetes would reject
- * one of them.
- */
-export function parseLabelOrTaint(text: string): readonly (string | undefined)[] {
-  const [, key = '', value, effect] =
-    /^([^=:]+)(?:=([^:]+))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?$/.exec(text) ?? []
-  return formatValidators['label-key'](key).ok && formatValidators['label-value'](value ?? '').ok
-    ? [key, value, effect]
-    : []
+/** Splits `key=value:effect`. Returns null if Kubernetes would reject one of the parts. */
+export function parseLabelOrTaint(text: string): LabelOrTaint | null {
+  const { key = '', value, effect } = labelOrTaintPattern.exec(text)?.groups ?? {}
+  const isValid = formatValidators['label-key'](key).ok && formatValidators['label-value'](value ?? '').ok
+  return isValid ? { key, value, effect } : null
 }
 
+/** Reads and writes the name of the pool in a node selector. */
 export const poolNameLens: Lens = {
   partName: 'POOL',
   type: 'string',
-  read: (selector) => {
-    const [, name] = findNodePool(selector) ?? []
-    return name || undefined
-  },
+  read: (selector) => findNodePool(selector)?.name || undefined,
   write: (selector, name = '') => {
-    const [label = defaultPoolLabel] = findNodePool(selector) ?? []
-    return withNodePool(selector, [label, name])
+    const labelKey = findNodePool(selector)?.labelKey ?? defaultPoolLabel
+    return withNodePool(selector, { labelKey, name })
   },
-  findValidationError: (text) =>
-    text !== '' && formatValidators['label-value'](text).ok
-      ? null
-      : t`Enter only the name of the pool, such as vclusters.`,
+  findValidationError: (text) => {
+    const isValidName = text !== '' && formatValidators['label-value'](text).ok
+    return isValidName ? null : t`Enter only the name of the pool, such as vclusters.`
+  },
 }
 
+/** Reads and writes the key of the pool's label in a node selector. */
 export const poolLabelLens: Lens = {
   partName: 'LABEL',
   type: 'string',
   defaultValue: defaultPoolLabel,
   read: (selector) => {
-    const [label] = findNodePool(selector) ?? []
-    return label === defaultPoolLabel ? undefined : label
+    const labelKey = findNodePool(selector)?.labelKey
+    return labelKey === defaultPoolLabel ? undefined : labelKey
   },
-  write: (selector, label) => {
-    const [, name] = findNodePool(selector) ?? []
-    return withNodePool(selector, [toTextOrFallback(label, defaultPoolLabel), name ?? ''])
+  write: (selector, enteredKey) => {
+    const name = findNodePool(selector)?.name ?? ''
+    return withNodePool(selector, { labelKey: toTextOrFallback(enteredKey, defaultPoolLabel), name })
   },
   findValidationError: (text) =>
     formatValidators['label-key'](text).ok ? null : t`Enter the key of a label, such as example.com/pool.`,
-}
-
-/**
- * Checks whether a toleration may be for a pool. Those for the taints that Kubernetes sets for node
- * conditions are not.
- */
-function isPoolToleration(toleration: Json): boolean {
-  const key = isObject(toleration) ? toTextOrFallback(toleration['key'], '') : ''
-  return /^(?!node\.kubernetes\.io\/)./.test(key)
 }
 
 /**
@@ -101,26 +105,37 @@ export const poolTaintLens: Lens = {
   type: 'string',
   read: (tolerations) => {
     const poolToleration = asList(tolerations).find(isPoolToleration)
-    if (!isObject(poolToleration)) return undefined
-    const [key, value, effect] = ['key', 'value', 'effect'].map((part) =>
-      toTextOrFallback(poolToleration[part], ''),
-    )
-    const valuePart = value ? `=${value}` : ''
-    const effectPart = effect ? `:${effect}` : ''
-    return `${key}${valuePart}${effectPart}`
+    return isObject(poolToleration) ? formatAsTaint(poolToleration) : undefined
   },
-  write: (tolerations, text) => {
-    const [key, value, effect] = parseLabelOrTaint(toTextOrFallback(text, ''))
-    const newTolerations = key
-      ? [{ key, ...(value ? { value } : { operator: 'Exists' }), ...(effect && { effect }) }]
-      : []
-    const index = asList(tolerations).findIndex(isPoolToleration)
-    const result =
-      index < 0
-        ? [...asList(tolerations), ...newTolerations]
-        : asList(tolerations).toSpliced(index, 1, ...newTolerations)
-    return result.length > 0 ? result : undefined
+  write: (oldTolerations, text) => {
+    const taint = parseLabelOrTaint(toTextOrFallback(text, ''))
+    const poolTolerations = taint ? [buildToleration(taint)] : []
+    const tolerations = [...asList(oldTolerations)]
+    const oldIndex = tolerations.findIndex(isPoolToleration)
+    if (oldIndex === -1) tolerations.push(...poolTolerations)
+    else tolerations.splice(oldIndex, 1, ...poolTolerations)
+    return tolerations.length > 0 ? tolerations : undefined
   },
   findValidationError: (text) =>
-    parseLabelOrTaint(text).length > 0 ? null : t`Enter a taint such as dedicated=system:NoSchedule.`,
+    parseLabelOrTaint(text) ? null : t`Enter a taint such as dedicated=system:NoSchedule.`,
+}
+
+/** Checks whether a toleration may be for a pool: it has a key, which is not that of a node condition. */
+function isPoolToleration(toleration: Json): boolean {
+  const key = toTextOrFallback(asMap(toleration)['key'], '')
+  return poolTaintKeyPattern.test(key)
+}
+
+function formatAsTaint(toleration: JsonObject): string {
+  const key = toTextOrFallback(toleration['key'], '')
+  const value = toTextOrFallback(toleration['value'], '')
+  const effect = toTextOrFallback(toleration['effect'], '')
+  const valuePart = value ? `=${value}` : ''
+  const effectPart = effect ? `:${effect}` : ''
+  return `${key}${valuePart}${effectPart}`
+}
+
+function buildToleration({ key, value, effect }: LabelOrTaint): JsonObject {
+  const toleration: JsonObject = value ? { key, value } : { key, operator: 'Exists' }
+  return effect ? { ...toleration, effect } : toleration
 }

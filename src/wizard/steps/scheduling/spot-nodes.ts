@@ -22,84 +22,41 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const termsPath = ['nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
 
-const listObjects = (value: Json | undefined, path: readonly string[]): readonly JsonObject[] =>
-  asList(getAtPath(value ?? {}, path)).filter(isObject)
-
-const listExpressions = (term: Json | undefined) => listObjects(term, ['matchExpressions'])
-const buildNotInExpression = (key: string, value: string): JsonObject => ({
-  key,
-  operator: 'NotIn',
-  values: [value],
-})
-
-/** Returns `key=value` if an expression excludes exactly one value. */
-const getExcludedLabel = ({ key, operator, values }: JsonObject): string | undefined =>
-  operator === 'NotIn' && Array.isArray(values) && values.length === 1
-    ? `${toTextOrFallback(key, '')}=${values.join()}`
-    : undefined
-
-const excludesKnownSpotLabel = (expression: JsonObject): boolean =>
-  [...spotLabels].some((label) => label.join('=') === getExcludedLabel(expression))
+/** Checks whether an affinity has any required node selector term. */
+export const restrictsNodes = (affinity: Json | undefined): boolean => listTerms(affinity).length > 0
 
 /**
- * Applies `change` to the expressions of every required node affinity term, because a node needs to match
- * only one term.
+ * Checks whether every term excludes a known spot label. A node needs to match only one term, so a single
+ * term without such an exclusion would admit spot nodes.
  */
-function withExpressions(
-  affinity: Json | undefined,
-  change: (expressions: readonly JsonObject[]) => JsonArray,
-): Json | undefined {
-  // Without any term, start with an empty one. Terms that end up empty are removed.
-  const [firstTerm = {}, ...otherTerms] = listObjects(affinity, termsPath)
-  const terms = [firstTerm, ...otherTerms]
-    .map((term) => {
-      const matchExpressions = change(listExpressions(term))
-      return matchExpressions.length > 0
-        ? { ...term, matchExpressions }
-        : unsetAtPath(term, ['matchExpressions'])
-    })
-    .filter((term) => Object.keys(term).length > 0)
-  const oldAffinity = isObject(affinity) ? affinity : {}
-  const newAffinity =
-    terms.length > 0 ? setAtPath(oldAffinity, termsPath, terms) : unsetAtPath(oldAffinity, termsPath)
-  return Object.keys(newAffinity).length > 0 ? newAffinity : undefined
+export function avoidsSpot(affinity: Json | undefined): boolean {
+  const terms = listTerms(affinity)
+  return terms.length > 0 && terms.every((term) => listExpressions(term).some(excludesKnownSpotLabel))
 }
 
-export const restrictsNodes = (affinity: Json | undefined): boolean =>
-  listObjects(affinity, termsPath).length > 0
-
-export const avoidsSpot = (affinity: Json | undefined): boolean =>
-  restrictsNodes(affinity) &&
-  listObjects(affinity, termsPath).every((term) => listExpressions(term).some(excludesKnownSpotLabel))
-
+/**
+ * Removes the `matchExpressions` of all required terms. Their `matchFields` and all other affinities stay.
+ */
 export const withoutNodeRestrictions = (affinity: Json | undefined): Json | undefined =>
-  withExpressions(affinity, () => [])
+  updateExpressionsOfAllTerms(affinity, () => [])
 
 /**
- * Excludes the spot nodes of a platform, instead of those of any other. `isAutomatic` selects the labels of
- * EKS Auto Mode or GKE Autopilot.
+ * Excludes the spot nodes of a platform. Earlier exclusions of known spot labels are replaced, including
+ * those of other platforms. `isAutoMode` selects the labels of EKS Auto Mode or GKE Autopilot.
  */
-export const withSpotNodesExcluded = (
+export function withSpotNodesExcluded(
   affinity: Json | undefined,
   platform: Platform | null,
-  isAutomatic = false,
-): Json | undefined => {
-  const spotValueByKey = new Map(
-    listNodeManagers(platform, { isAutoMode: isAutomatic }).flatMap(({ spot }) => Object.entries(spot)),
-  )
-  return withExpressions(affinity, (expressions) => [
-    ...[...spotValueByKey].map(([key, value]) => buildNotInExpression(key, value)),
-    ...expressions.filter((expression) => !excludesKnownSpotLabel(expression)),
-  ])
-}
-
-const findCustomExclusion = (expressions: readonly JsonObject[]) =>
-  expressions.find((expression) => !excludesKnownSpotLabel(expression) && getExcludedLabel(expression))
-
-/** Builds the expression that excludes `key=value`. Returns none for any other text. */
-function buildExclusion(label: string): JsonArray {
-  const [key, value, effect] = parseLabelOrTaint(label)
-  return key && value && !effect ? [buildNotInExpression(key, value)] : []
+  { isAutoMode = false } = {},
+): Json | undefined {
+  // Each tool that creates nodes, such as Karpenter, has its own labels for spot nodes.
+  const nodeProvisioners = listNodeManagers(platform, { isAutoMode })
+  const spotValueByKey = new Map(nodeProvisioners.flatMap(({ spot }) => Object.entries(spot)))
+  return updateExpressionsOfAllTerms(affinity, (expressions) => {
+    const spotExclusions = [...spotValueByKey].map(([key, value]) => buildNotInExpression(key, value))
+    const otherExpressions = expressions.filter((expression) => !excludesKnownSpotLabel(expression))
+    return [...spotExclusions, ...otherExpressions]
+  })
 }
 
 /**
@@ -110,15 +67,75 @@ export const customSpotLabelLens: Lens = {
   partName: 'SPOT',
   type: 'string',
   read: (affinity) => {
-    const [firstTerm] = listObjects(affinity, termsPath)
-    const exclusion = findCustomExclusion(listExpressions(firstTerm))
-    return exclusion && getExcludedLabel(exclusion)
+    const [firstTerm] = listTerms(affinity)
+    const exclusion = listExpressions(firstTerm).find(excludesCustomLabel)
+    return exclusion ? formatExcludedLabel(exclusion) : undefined
   },
   write: (affinity, text) =>
-    withExpressions(affinity, (expressions) => [
-      ...expressions.filter((expression) => expression !== findCustomExclusion(expressions)),
-      ...buildExclusion(toTextOrFallback(text, '')),
-    ]),
+    updateExpressionsOfAllTerms(affinity, (expressions) => {
+      const oldExclusion = expressions.find(excludesCustomLabel)
+      const otherExpressions = expressions.filter((expression) => expression !== oldExclusion)
+      const newExclusion = parseLabelToExclusion(toTextOrFallback(text, ''))
+      return newExclusion ? [...otherExpressions, newExclusion] : otherExpressions
+    }),
   findValidationError: (text) =>
-    buildExclusion(text).length > 0 ? null : t`Enter a label such as lifecycle=spot.`,
+    parseLabelToExclusion(text) ? null : t`Enter a label such as lifecycle=spot.`,
+}
+
+/**
+ * Replaces the `matchExpressions` of every required term with the result of `update`. An affinity without
+ * terms gets a new one. Whatever ends up empty is removed.
+ */
+function updateExpressionsOfAllTerms(
+  affinity: Json | undefined,
+  update: (expressions: readonly JsonObject[]) => JsonArray,
+): Json | undefined {
+  const oldTerms = restrictsNodes(affinity) ? listTerms(affinity) : [{}]
+  const newTerms = oldTerms
+    .map((term) => withExpressions(term, update(listExpressions(term))))
+    .filter((term) => Object.keys(term).length > 0)
+  const oldAffinity = isObject(affinity) ? affinity : {}
+  const newAffinity =
+    newTerms.length > 0 ? setAtPath(oldAffinity, termsPath, newTerms) : unsetAtPath(oldAffinity, termsPath)
+  return Object.keys(newAffinity).length > 0 ? newAffinity : undefined
+}
+
+function withExpressions(term: JsonObject, matchExpressions: JsonArray): JsonObject {
+  return matchExpressions.length > 0 ? { ...term, matchExpressions } : unsetAtPath(term, ['matchExpressions'])
+}
+
+function listTerms(affinity: Json | undefined): readonly JsonObject[] {
+  return asList(getAtPath(affinity ?? {}, termsPath)).filter(isObject)
+}
+
+function listExpressions(term: JsonObject | undefined): readonly JsonObject[] {
+  return asList(term?.['matchExpressions']).filter(isObject)
+}
+
+function excludesKnownSpotLabel(expression: JsonObject): boolean {
+  const excludedLabel = formatExcludedLabel(expression)
+  return [...spotLabels].some(([key, value]) => `${key}=${value}` === excludedLabel)
+}
+
+function excludesCustomLabel(expression: JsonObject): boolean {
+  return formatExcludedLabel(expression) !== undefined && !excludesKnownSpotLabel(expression)
+}
+
+/** Returns `key=value` if an expression excludes exactly one value. */
+function formatExcludedLabel({ key, operator, values }: JsonObject): string | undefined {
+  const excludesOneValue = operator === 'NotIn' && Array.isArray(values) && values.length === 1
+  if (!excludesOneValue) return undefined
+  // The only value may have any JSON type, and `join` turns it into text.
+  return `${toTextOrFallback(key, '')}=${values.join()}`
+}
+
+/** Returns the expression that excludes the label `key=value`, or null for any other text. */
+function parseLabelToExclusion(text: string): JsonObject | null {
+  const label = parseLabelOrTaint(text)
+  if (!label?.value || label.effect) return null
+  return buildNotInExpression(label.key, label.value)
+}
+
+function buildNotInExpression(key: string, value: string): JsonObject {
+  return { key, operator: 'NotIn', values: [value] }
 }

@@ -1,6 +1,5 @@
 import { isObject, type Json } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { defineSpreadQuestion } from './anti-affinity.ts'
 import { nodesRow } from './which-nodes.ts'
 import { always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
@@ -15,6 +14,7 @@ import type {
 } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { runsDnsPods } from '../high-availability/step.ts'
+import { defineSpreadQuestion } from './topology-spread.ts'
 
 // The form of the Scheduling step: on which nodes the control plane, etcd and CoreDNS run, and how their
 // replicas are kept apart.

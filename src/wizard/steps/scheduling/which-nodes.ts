@@ -58,7 +58,7 @@ const hasTenantPool = ({ overrides }: Config): boolean =>
  * beside the `kubernetes.io/os` selector that vCluster gives it.
  */
 function hasComputeClass({ overrides }: Config): boolean {
-  const [label] = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`)) ?? []
+  const label = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`))?.labelKey
   return label === getPoolLabel('gke', { isAutoMode: true })
 }
 
@@ -114,12 +114,11 @@ const automaticModeNames: Readonly<Partial<Record<Platform, string>>> = { eks: '
  */
 function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolean {
   if (platform === null || !automaticModeNames[platform]) return false
-  const automaticMode = true
-  const [label] = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`)) ?? []
+  const label = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`))?.labelKey
   if (label !== undefined) return label === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${controlPlaneSection}.affinity`)
   return avoidsSpot(affinity)
-    ? isSameJson(affinity, withSpotNodesExcluded(affinity, platform, automaticMode))
+    ? isSameJson(affinity, withSpotNodesExcluded(affinity, platform, { isAutoMode: true }))
     : hasNodesOnDemand(host)
 }
 
@@ -142,8 +141,10 @@ function writeSectionAnswer(
   // The node selector. A new pool has an empty name until the user enters one.
   const pool =
     answer === 'pool'
-      ? (findNodePool(getControlPlaneValue('nodeSelector')) ??
-        ([getPoolLabel(cluster.platform, { isAutoMode: isAutomatic(config) }), ''] as const))
+      ? (findNodePool(getControlPlaneValue('nodeSelector')) ?? {
+          labelKey: getPoolLabel(cluster.platform, { isAutoMode: isAutomatic(config) }),
+          name: '',
+        })
       : undefined
   const valuesWithSelector = updateValue(values, `${section}.nodeSelector`, (selector) =>
     withNodePool(selector, pool),
@@ -162,7 +163,7 @@ function writeSectionAnswer(
   return updateValue(valuesWithToleration, `${section}.affinity`, (oldAffinity) => {
     let affinity = withoutNodeRestrictions(oldAffinity)
     if (answer === 'no-spot') {
-      affinity = withSpotNodesExcluded(affinity, cluster.platform, isAutomatic(config))
+      affinity = withSpotNodesExcluded(affinity, cluster.platform, { isAutoMode: isAutomatic(config) })
       affinity = customSpotLabelLens.write(
         affinity,
         customSpotLabelLens.read(getControlPlaneValue('affinity')),
@@ -229,7 +230,7 @@ const managerQuestion: QuestionEntry = {
             poolLabelLens.write(selector, getPoolLabel(platform, { isAutoMode: usesAutomaticMode })),
           )
         : updateValue(values, `${section}.affinity`, (rules) =>
-            withSpotNodesExcluded(rules, platform, usesAutomaticMode),
+            withSpotNodesExcluded(rules, platform, { isAutoMode: usesAutomaticMode }),
           )
     return diffOverridesToEdits(input, listSchedulingSections(input).reduce(relabel, input.config.overrides))
   },
@@ -286,11 +287,11 @@ function updateAfterChange(before: FormState, after: FormState): JsonObject {
  * Karpenter can run there.
  */
 function movePool(selector: Json | undefined, from: Platform | null, to: Platform | null): Json | undefined {
-  const [label = '', name = ''] = findNodePool(selector) ?? []
+  const { labelKey: label = '', name = '' } = findNodePool(selector) ?? {}
   const isLabelOfOtherPlatform =
     poolLabels.includes(label) && !listNodeManagers(to).some(({ pool }) => pool === label)
   return label === getPoolLabel(from) || isLabelOfOtherPlatform
-    ? withNodePool(selector, [getPoolLabel(to), name])
+    ? withNodePool(selector, { labelKey: getPoolLabel(to), name })
     : selector
 }
 
@@ -302,7 +303,7 @@ function moveSpotLabels(
 ): Json | undefined {
   if (!avoidsSpot(affinity)) return affinity
   const isUnedited = [false, true].some((usesAutomaticMode) =>
-    isSameJson(affinity, withSpotNodesExcluded(affinity, from, usesAutomaticMode)),
+    isSameJson(affinity, withSpotNodesExcluded(affinity, from, { isAutoMode: usesAutomaticMode })),
   )
   return isUnedited ? withSpotNodesExcluded(affinity, to) : affinity
 }

@@ -9,9 +9,10 @@ import { readDistroId, getDottedValue } from '../../form/conditions.ts'
 import { defaultImageRegistryPath } from '../../form/images.ts'
 import { buildHardenedValues } from '../isolation/hardening.ts'
 import { buildNetworkIsolationValues } from '../isolation/network.ts'
-import { buildControlPlaneLimits, computeNodePortShare, buildRaisedQuota } from '../isolation/quota.ts'
+import { computeNodePortShare, buildRaisedQuota } from '../isolation/quota.ts'
 import type { PresetOptionId } from './presets.ts'
 import type { PresetValuesLayer } from './preset-values.ts'
+import { buildControlPlaneLimits } from '../isolation/control-plane-limits.ts'
 
 // The values that the options on the Start step ("No internet access", "Non-root pods only") and OpenShift
 // add to a starting point, which is a ready-made configuration. Each is a `PresetValuesLayer`: values and

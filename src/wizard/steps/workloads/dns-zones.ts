@@ -125,19 +125,23 @@ export const dnsZoneFields: readonly FieldEntry[] = [configMapStorage, annotatio
 
 const dnsPorts = ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol }))
 
-type RequiredRules = readonly [path: string | null, rules: readonly Json[]]
+interface RequiredRules {
+  readonly path: string | null
+  readonly items: readonly Json[]
+}
 
 /**
  * Adds a rule that allows the DNS servers of the zones. It goes into the network policy's list for the
  * control plane if CoreDNS is embedded, and otherwise into that for workloads.
  */
-export const withZoneServers = (
-  rulePaths: Readonly<Record<'controlPlaneTo' | 'workloadTo', string | null>>,
+export const withZoneServers = <List extends RequiredRules>(
+  rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
   values: JsonObject,
-  requiredRules: readonly RequiredRules[],
-): readonly RequiredRules[] =>
-  requiredRules.map(([path, rules]) => {
-    if (path !== (isEmbedded(values) ? rulePaths.controlPlaneTo : rulePaths.workloadTo)) return [path, rules]
+  lists: readonly List[],
+): readonly List[] =>
+  lists.map((list) => {
+    if (list.path !== (isEmbedded(values) ? rulePaths.controlPlaneEgress : rulePaths.workloadEgress))
+      return list
     const servers = Object.values(readZones(values)).flatMap((serverList) =>
       typeof serverList === 'string' ? serverList.split(/\s+/) : [],
     )
@@ -145,7 +149,7 @@ export const withZoneServers = (
       const address = parseIpAddress(server, { isStrict: true })
       return address ? [{ ipBlock: { cidr: `${server}/${address.addressBits}` } }] : []
     })
-    return [path, peers.length > 0 ? [...rules, { to: peers, ports: dnsPorts }] : rules]
+    return peers.length > 0 ? { ...list, items: [...list.items, { to: peers, ports: dnsPorts }] } : list
   })
 
 const isZonesItem = ({ key }: { readonly key: string }): boolean => key === zonesName

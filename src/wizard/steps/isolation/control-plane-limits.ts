@@ -1,0 +1,52 @@
+import { type Json, type JsonObject, type Path, quantityToNumber } from '../../../core/index.ts'
+import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
+
+// A LimitRange applies to the whole namespace. Without limits of their own, the control plane and etcd would
+// get its default limits, which are meant for workloads. This file computes the limits that prevent that.
+
+/** A limit that the containers of a workload need. */
+interface NeededLimit {
+  readonly workloadPath: string
+  readonly resource: 'cpu' | 'memory'
+  readonly minimum: string
+}
+
+const deployedEtcdPath = 'controlPlane.backingStore.etcd.deploy'
+
+const controlPlaneLimits: readonly NeededLimit[] = [
+  { workloadPath: 'controlPlane.statefulSet', resource: 'cpu', minimum: '1' },
+]
+
+const etcdLimits: readonly NeededLimit[] = [
+  { workloadPath: `${deployedEtcdPath}.statefulSet`, resource: 'cpu', minimum: '1' },
+  { workloadPath: `${deployedEtcdPath}.statefulSet`, resource: 'memory', minimum: '2Gi' },
+]
+
+/**
+ * Returns the limits that the wizard is responsible for: those that `values` lack, and those that it has
+ * added earlier. The caller can thus update or remove them later. A limit of the user is never included.
+ */
+export function buildControlPlaneLimits(
+  values: JsonObject,
+  mayBeAddedByWizard: (path: Path) => boolean = () => false,
+): JsonObject {
+  const hasDeployedEtcd = getDottedValue(values, `${deployedEtcdPath}.enabled`) === true
+  const neededLimits = hasDeployedEtcd ? [...controlPlaneLimits, ...etcdLimits] : controlPlaneLimits
+  let limitValues: JsonObject = {}
+  for (const neededLimit of neededLimits) {
+    const path = `${neededLimit.workloadPath}.resources.limits.${neededLimit.resource}`
+    const limit = computeLimit(values, neededLimit)
+    const currentLimit = getDottedValue(values, path)
+    const isMissing = currentLimit === undefined
+    const isAddedByWizard = currentLimit === limit && mayBeAddedByWizard(path.split('.'))
+    if (isMissing || isAddedByWizard) limitValues = withDottedValue(limitValues, path, limit)
+  }
+  return limitValues
+}
+
+/** Returns the minimum, or the request if that is higher, because a limit must not be below the request. */
+function computeLimit(values: JsonObject, { workloadPath, resource, minimum }: NeededLimit): Json {
+  const request = getDottedValue(values, `${workloadPath}.resources.requests.${resource}`) ?? minimum
+  const isRequestHigher = (quantityToNumber(request) ?? 0) > (quantityToNumber(minimum) ?? 0)
+  return isRequestHigher ? request : minimum
+}

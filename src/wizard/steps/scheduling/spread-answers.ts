@@ -1,0 +1,40 @@
+import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import type { AnswerOption } from '../../form/step.ts'
+
+// What the questions for pod anti-affinity and for topology spread have in common: their answers, and how
+// they recognise the label selector that the wizard writes.
+
+// Saved drafts contain these IDs of the answers, so they cannot be renamed.
+/** The pods must be kept apart, even if one of them then stays Pending. */
+export const spreadRequired = 'always'
+export const spreadPreferred = 'if-possible'
+export const noSpread = 'none'
+
+export type SpreadStrength = typeof spreadRequired | typeof spreadPreferred
+
+export const nodeTopologyKey = 'kubernetes.io/hostname'
+
+/**
+ * The summary lists the anti-affinity of all components together, because a single row would seem to apply to
+ * all of them.
+ */
+export const antiAffinitySummaryOptions = { listedWithGroup: 'anti-affinity' }
+
+export const listSpreadAnswers = (): readonly AnswerOption[] => [
+  { value: spreadRequired, title: t`Required` },
+  { value: spreadPreferred, title: t`Preferred` },
+  { value: noSpread, title: t`None` },
+]
+
+/** Checks whether labels select an app, with any release name or, as in vCluster's guide, with none. */
+export function doLabelsSelectApp(labels: Json | undefined, appLabel: Json | undefined): boolean {
+  const hasExpectedKeys = hasExactlyKeys(labels, ['app', 'release']) || hasExactlyKeys(labels, ['app'])
+  return hasExpectedKeys && labels['app'] === appLabel
+}
+
+/** Checks whether a value is a map with these keys and no others. */
+export function hasExactlyKeys(value: Json | undefined, keys: readonly string[]): value is JsonObject {
+  if (!isObject(value)) return false
+  return Object.keys(value).length === keys.length && keys.every((key) => Object.hasOwn(value, key))
+}

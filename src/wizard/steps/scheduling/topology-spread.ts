@@ -1,0 +1,135 @@
+import {
+  asList,
+  asMap,
+  getCorednsLabels,
+  isObject,
+  type Json,
+  type JsonObject,
+  parseMinorNumber,
+  requiredZoneCount,
+} from '../../../core/index.ts'
+import { getDottedValue } from '../../form/conditions.ts'
+import type { QuestionEntry } from '../../form/step.ts'
+import {
+  antiAffinitySummaryOptions,
+  doLabelsSelectApp,
+  hasExactlyKeys,
+  listSpreadAnswers,
+  nodeTopologyKey,
+  noSpread,
+  spreadPreferred,
+  spreadRequired,
+} from './spread-answers.ts'
+import type { Config } from '../../../core/config.ts'
+
+// Declares the question that spreads the pods of a component across nodes or zones with a topology spread
+// constraint. It edits only the constraint for those pods, and leaves the user's other constraints alone.
+
+interface SpreadOptions {
+  readonly choice: string
+  /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
+  readonly app: string | null
+  /** The dotted path of the list `topologySpreadConstraints`. */
+  readonly path: string
+  readonly over: 'nodes' | 'zones'
+  /** With the answer "Required", these fields replace those of the user's constraint. */
+  readonly required?: JsonObject
+  readonly help: string
+}
+
+const topologyKeys = { nodes: nodeTopologyKey, zones: 'topology.kubernetes.io/zone' }
+
+/** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
+export function defineSpreadQuestion(options: SpreadOptions): QuestionEntry {
+  const isAcrossNodes = options.over === 'nodes'
+  const question: QuestionEntry = {
+    questionId: options.choice,
+    paths: [options.path],
+    title: isAcrossNodes ? 'Anti-affinity' : 'Topology spread',
+    help: options.help,
+    answers: listSpreadAnswers,
+    read: ({ config, view }) => {
+      const constraints = asList(getDottedValue(view.effective, options.path))
+      const constraint = constraints.find((item) => isManagedConstraint(item, options, config))
+      if (!isObject(constraint)) return noSpread
+      return constraint['whenUnsatisfiable'] === 'ScheduleAnyway' ? spreadPreferred : spreadRequired
+    },
+    applyAnswer: ({ config, view }, answer) => {
+      const constraints = asList(getDottedValue(view.effective, options.path))
+      const newConstraints = updateConstraints(constraints, answer, options, config)
+      // Even an empty list is written, because for CoreDNS it removes the chart's default constraint.
+      return [{ op: 'set', path: options.path.split('.'), value: newConstraints }]
+    },
+  }
+  return isAcrossNodes ? { ...question, summary: antiAffinitySummaryOptions } : question
+}
+
+function updateConstraints(
+  constraints: readonly Json[],
+  answer: string,
+  options: SpreadOptions,
+  config: Config,
+): readonly Json[] {
+  const isManaged = (constraint: Json): boolean => isManagedConstraint(constraint, options, config)
+  // A second constraint for the same pods would overrule the answer, so all of them are removed first.
+  const otherConstraints = constraints.filter((constraint) => !isManaged(constraint))
+  if (answer === noSpread) return otherConstraints
+
+  const oldConstraint = constraints.find(isManaged)
+  const newConstraint = buildConstraint(oldConstraint, answer, options, config)
+  // An existing constraint keeps its position. A new one goes first for nodes, and last for zones.
+  if (oldConstraint) return otherConstraints.toSpliced(constraints.indexOf(oldConstraint), 0, newConstraint)
+  return options.over === 'nodes'
+    ? [newConstraint, ...otherConstraints]
+    : [...otherConstraints, newConstraint]
+}
+
+/** Builds the constraint for an answer. It keeps further fields of the old constraint, such as `maxSkew`. */
+function buildConstraint(
+  oldConstraint: Json | undefined,
+  answer: string,
+  options: SpreadOptions,
+  config: Config,
+): JsonObject {
+  const isRequired = answer === spreadRequired
+  const baseFields = isRequired && options.required ? options.required : asMap(oldConstraint)
+  const { minDomains: baseMinDomains, ...otherFields } = baseFields
+  const minDomains = baseMinDomains === undefined ? getDefaultMinDomains(options, config) : baseMinDomains
+  const fields: Record<string, Json> = { maxSkew: 1, ...otherFields }
+  // Kubernetes accepts `minDomains` only with DoNotSchedule.
+  if (isRequired && minDomains !== undefined) fields['minDomains'] = minDomains
+  return {
+    ...fields,
+    topologyKey: topologyKeys[options.over],
+    whenUnsatisfiable: isRequired ? 'DoNotSchedule' : 'ScheduleAnyway',
+    labelSelector: { matchLabels: getPodLabels(options.app, config) },
+  }
+}
+
+/** A spread across zones asks for 3 of them, if the host cluster is known to have that many. */
+function getDefaultMinDomains(options: SpreadOptions, config: Config): number | undefined {
+  const hasEnoughZones = (config.cluster.zones ?? 0) >= requiredZoneCount
+  return options.over === 'zones' && hasEnoughZones ? requiredZoneCount : undefined
+}
+
+/**
+ * Checks whether a constraint is one that the question edits: it has the same topology, and selects the same
+ * pods.
+ */
+function isManagedConstraint(constraint: Json, options: SpreadOptions, config: Config): boolean {
+  if (!isObject(constraint) || constraint['topologyKey'] !== topologyKeys[options.over]) return false
+  const selectedLabels = asMap(asMap(constraint['labelSelector'])['matchLabels'])
+  if (options.app !== null) return doLabelsSelectApp(selectedLabels, options.app)
+  return hasExactlyKeys(selectedLabels, Object.keys(getDnsPodLabels(config)))
+}
+
+function getPodLabels(appLabel: string | null, config: Config): JsonObject {
+  return appLabel === null ? getDnsPodLabels(config) : { app: appLabel, release: config.release.name }
+}
+
+/**
+ * A chart without a version number gets the labels of the newest one. They do not include the release name.
+ */
+function getDnsPodLabels({ chart }: Config): JsonObject {
+  return getCorednsLabels(parseMinorNumber(chart) ?? Infinity)
+}
