@@ -14,26 +14,27 @@ import { alertsOutdatedRule, alertsWithoutCertificatesRule } from './high-availa
 import { backupJobBrokenRule } from './persistence/backup-job.ts'
 import { cloudEgressRules } from './isolation/cloud-egress.ts'
 import { componentFlagRules } from './distro/component-flags.ts'
-import { centralAdmissionRule, componentRules } from './distro/components.ts'
+import { requestLimitRules } from './distro/request-limits.ts'
+import { centralAdmissionRule } from './distro/central-admission.ts'
+import { componentRules } from './distro/components.ts'
 import { corednsOverwriteRules } from './dns/coredns-overwrites.ts'
 import { corednsReplicaRules } from './high-availability/coredns-replicas.ts'
 import { corednsRules } from './dns/coredns.ts'
 import { dataVolumeRules } from './persistence/data-volume.ts'
-import { databaseSecurityRules, databaseTlsRules } from './backing-store/database.ts'
-import {
-  etcdDeploymentRules,
-  etcdImageRules,
-  etcdBudgetMissingRule,
-} from './backing-store/etcd-deployment.ts'
+import { databaseTlsRules } from './backing-store/database-tls.ts'
+import { databaseSecurityRules } from './backing-store/database.ts'
+import { etcdImageRules } from './backing-store/etcd-image.ts'
+import { etcdDeploymentRules, etcdBudgetMissingRule } from './backing-store/etcd-deployment.ts'
 import { embeddedEtcdReplicaRules, deployedEtcdReplicaRules } from './high-availability/etcd-replicas.ts'
 import { certificatesNotRenewedRule, versionDefectRule } from './distro/defects.ts'
 import { disabledFieldsRule } from './values/disabled-fields.ts'
 import { dnsForwardingRules } from './dns/dns-forwarding.ts'
 import { existingObjectRules } from './manifests/existing-objects.ts'
 import { exportSecretNameRule } from './access/export-names.ts'
+import { exportedKubeconfigRules } from './access/exported-kubeconfig.ts'
 import { exposureRules } from './access/exposure.ts'
 import { zeroReplicaRules } from './high-availability/no-replicas.ts'
-import { customRoutingRules } from './access/own-routing.ts'
+import { customRoutingRules } from './access/custom-routing.ts'
 import { externalDatabaseRules } from './backing-store/external-database.ts'
 import { externalEtcdRules } from './backing-store/external-etcd.ts'
 import { leaderElectionRules } from './high-availability/ha-lease.ts'
@@ -100,7 +101,8 @@ import { spreadZonalVolumesRule } from './scheduling/spread-volumes.ts'
 import { spreadConstraintRules } from './scheduling/spread.ts'
 import { startupRejectionRules } from './values/startup-rejected.ts'
 import { storageClassRules } from './persistence/storage-class.ts'
-import { distroRules, storeChoiceRules } from './backing-store/store-choice.ts'
+import { distroRules } from './distro/distro-choice.ts'
+import { storeChoiceRules } from './backing-store/store-choice.ts'
 import { syncMappingRules } from './workloads/sync-mappings.ts'
 import { syncOptionRules } from './workloads/sync-options.ts'
 import { enforcedTolerationRules } from './workloads/enforced-tolerations.ts'
@@ -124,7 +126,7 @@ import { airGapRules } from './pods/air-gap.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
- * because findings are sorted.
+ * because findings are sorted. `rules.contract.test.ts` fails if a file exports a rule that is missing here.
  */
 export const rules: readonly Rule[] = [
   ...accessModeRules,
@@ -148,6 +150,7 @@ export const rules: readonly Rule[] = [
   clusterRoleNameRule,
   ...cloudEgressRules,
   ...componentFlagRules,
+  ...requestLimitRules,
   ...componentRules,
   ...corednsRules,
   ...corednsReplicaRules,
@@ -167,6 +170,7 @@ export const rules: readonly Rule[] = [
   ...deployedEtcdReplicaRules,
   ...existingObjectRules,
   exportSecretNameRule,
+  ...exportedKubeconfigRules,
   ...exposureRules,
   ...externalDatabaseRules,
   ...externalEtcdRules,

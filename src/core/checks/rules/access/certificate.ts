@@ -8,11 +8,17 @@ import {
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 
 // These rules check that the certificate of the virtual cluster's API server is valid for the hosts that
 // clients connect to. `extraSANs` is the setting that adds names (subject alternative names) to it.
+
+/** The host in the `server` of an exported kubeconfig, and the path of that setting. */
+interface KubeconfigServer {
+  readonly path: Path
+  readonly host: string
+}
 
 const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
 const tlsRoutePath = splitDottedPath('controlPlane.tlsRoute')
@@ -24,83 +30,15 @@ const certificateSource = 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'
 const accessGuide = 'loft-sh/vcluster-docs manage/accessing-vcluster.mdx'
 
 /**
- * Lists the server hosts of the exported kubeconfigs, each with the path of its setting. Insecure kubeconfigs
- * are skipped.
+ * Matches the name of a Service, such as `team-a` or `team-a.vcluster-team-a`. The namespace must contain a
+ * hyphen, so a domain such as `example.com` does not match.
  */
-function listExportedHosts({
-  values,
-}: RuleContext): readonly { readonly path: Path; readonly host: string }[] {
-  const exportPaths = [
-    kubeConfigPath,
-    ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, `${index}`]),
-  ]
-  return exportPaths
-    .filter((path) => !read.isTrue(values, [...path, 'insecure']))
-    .map((path) => [...path, 'server'])
-    .flatMap((path) => {
-      const host = extractHost(read.string(values, path))
-      return host === null ? [] : [{ path, host }]
-    })
-}
+const serviceHostPattern = /^[-a-z0-9]+(?:\.[a-z0-9]+-[-a-z0-9]+)?$/
+/** Matches the `/8` of `10.0.0.0/8`. */
+const ipRangeSuffixPattern = /\/\d+$/
+/** Matches the `a` of `a.example.com`. */
+const firstLabelPattern = /^[^.]*(?=\.)/
 
-/** Matches `team-a` and `team-a.vcluster-team-a`: a Service name, with or without its namespace. */
-const releaseServicePattern = /^[-a-z0-9]+(?:\.[a-z0-9]+-[-a-z0-9]+)?$/
-
-/** Turns `a.example.com` into `*.example.com`. A wildcard in a certificate stands for exactly one label. */
-const toWildcardName = (host: string): string => host.replace(/^[^.]*(?=\.)/, '*')
-
-export const matchesCertificateName = (name: string, host: string): boolean =>
-  name === host || name === toWildcardName(host)
-
-/**
- * Returns a function that checks whether the certificate includes a host. The control plane adds the
- * addresses of the Service and of nodes while it runs, so any IP address counts as included if the Service
- * has such addresses.
- */
-function createCertificateHostTest({
-  values,
-  release,
-  assumedInputs,
-}: RuleContext): (host: string) => boolean {
-  const type = read.string(values, [...serviceSpecPath, 'type'])
-  const domain = read.string(values, splitDottedPath('networking.advanced.clusterDomain'))
-  const hasAddresses =
-    type === 'NodePort' ||
-    type === 'LoadBalancer' ||
-    read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
-  const apiServiceName = 'kubernetes.default.svc'
-  const names = [
-    'localhost',
-    'kubernetes',
-    'kubernetes.default',
-    apiServiceName,
-    `${apiServiceName}.${domain || 'cluster.local'}`,
-    release.name,
-    `${release.name}.${release.namespace}`,
-    '*.nodes.vcluster.com',
-    read.string(values, ingressHostPath),
-    extractHost(read.string(values, splitDottedPath('controlPlane.endpoint'))),
-    read.string(values, [...serviceSpecPath, 'clusterIP']),
-    ...read.list(values, extraSansPath),
-  ]
-  const certificateNames = new Set(
-    names.filter((name) => typeof name === 'string').map((name) => name.toLowerCase()),
-  )
-  const isReleaseNameUnknown = assumedInputs?.includes('name') === true
-  return (host) => {
-    if (certificateNames.has(host) || certificateNames.has(toWildcardName(host))) return true
-    if (looksLikeIpAddress(host) && (host === '127.0.0.1' || hasAddresses)) return true
-    // If nobody stated the name of the release, any name of this form may be its own Service.
-    if (isReleaseNameUnknown && releaseServicePattern.test(host)) return true
-    // AWS gives load balancers a name instead of an address.
-    return type === 'LoadBalancer' && host.endsWith('.amazonaws.com')
-  }
-}
-
-const exportExample = (exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): RuleExample => ({
-  overrides: { controlPlane, exportKubeConfig },
-})
-const buildSanSettings = (...extraSANs: readonly string[]): JsonObject => ({ proxy: { extraSANs } })
 const loadBalancerSettings = { service: { spec: { type: 'LoadBalancer' } } }
 const sampleServer = 'https://team-a.example.com'
 
@@ -111,28 +49,7 @@ export const certificateRules: readonly Rule[] = [
     title: 'Certificate is not valid for the kubeconfig server',
     why: 'kubectl rejects the connection. The certificate includes the host of the Ingress, the addresses of the Service and extraSANs, but not the server of the exported kubeconfig.',
     docs: [certificateSource, accessGuide],
-    check(context) {
-      const { values } = context
-      // Another rule reports the host of the TLSRoute.
-      const routeHost = read.isTrue(values, [...tlsRoutePath, 'enabled'])
-        ? read.string(values, [...tlsRoutePath, 'host'])
-        : ''
-      const isIncluded = createCertificateHostTest(context)
-      const missingHosts = listExportedHosts(context).filter(
-        ({ host }) => host !== routeHost.toLowerCase() && !isIncluded(host),
-      )
-      const hosts = [...new Set(missingHosts.map(({ host }) => host))]
-      if (hosts.length === 0) return []
-      const suggestedFix = fix.safe(
-        t`Add it to the certificate`,
-        editList.append(context, extraSansPath, ...hosts),
-      )
-      return missingHosts.map(({ path, host }) => ({
-        paths: [path, extraSansPath],
-        message: t`The API server certificate does not include ${host}: add it to extraSANs.`,
-        fix: suggestedFix,
-      }))
-    },
+    check: checkKubeconfigServers,
     examples: {
       bad: [
         exportExample({ server: sampleServer }, loadBalancerSettings),
@@ -163,28 +80,7 @@ export const certificateRules: readonly Rule[] = [
     title: 'Invalid name for the certificate',
     why: 'extraSANs takes host names and IP addresses. A URL or port is written to the certificate as it is, and then matches no connection.',
     docs: [certificateSource],
-    check(context) {
-      const isIncluded = createCertificateHostTest(context)
-      return read.list(context.values, extraSansPath).flatMap((name, index) => {
-        if (typeof name !== 'string' || looksLikeIpAddress(name) || isHostName(name, { isRelaxed: true }))
-          return []
-        const path = [...extraSansPath, String(index)]
-        const isIpRange = /\/\d+$/.test(name) // such as 10.0.0.0/8
-        const host = isIpRange ? null : extractValidHost(name)
-        // Only a host that is missing because of this entry makes a connection fail.
-        const isHarmless = host === null || isIncluded(host)
-        return [
-          {
-            paths: [path],
-            ...(isHarmless && { severity: 'info' as const }),
-            message: t`"${name}" is not a host name or IP address, so the certificate is not valid for it.`,
-            ...(host !== null && {
-              fix: fix.safe(t`Use ${host}`, editList.replace(context, path, host)),
-            }),
-          },
-        ]
-      })
-    },
+    check: checkExtraSans,
     examples: {
       bad: [
         ruleExample.controlPlane(buildSanSettings('https://api.example.com:443')),
@@ -195,3 +91,128 @@ export const certificateRules: readonly Rule[] = [
     },
   },
 ]
+
+/**
+ * Lists the names in a certificate that make it valid for a host: `a.example.com` itself, and
+ * `*.example.com`. A wildcard stands for exactly one label.
+ */
+export function listMatchingCertificateNames(host: string): readonly string[] {
+  return [host, host.replace(firstLabelPattern, '*')]
+}
+
+function checkKubeconfigServers(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  // The rule `tlsroute-san` reports the host of the TLSRoute.
+  const hasRoute = read.isTrue(values, [...tlsRoutePath, 'enabled'])
+  const routeHost = hasRoute ? read.string(values, [...tlsRoutePath, 'host']).toLowerCase() : ''
+  const isInCertificate = createCertificateHostTest(context)
+  const invalidServers = listVerifiedServers(values).filter(
+    ({ host }) => host !== routeHost && !isInCertificate(host),
+  )
+  if (invalidServers.length === 0) return []
+
+  const missingHosts = new Set(invalidServers.map(({ host }) => host))
+  const addHostsFix = fix.safe(
+    t`Add it to the certificate`,
+    editList.append(context, extraSansPath, ...missingHosts),
+  )
+  return invalidServers.map(({ path, host }) => ({
+    paths: [path, extraSansPath],
+    message: t`The API server certificate does not include ${host}: add it to extraSANs.`,
+    fix: addHostsFix,
+  }))
+}
+
+/**
+ * Lists the servers of the exported kubeconfigs, except for insecure kubeconfigs, which do not verify the
+ * certificate.
+ */
+function listVerifiedServers(values: JsonObject): readonly KubeconfigServer[] {
+  const secretPaths = read
+    .list(values, additionalSecretsPath)
+    .map((_, index) => [...additionalSecretsPath, `${index}`])
+  const servers: KubeconfigServer[] = []
+  for (const sectionPath of [kubeConfigPath, ...secretPaths]) {
+    if (read.isTrue(values, [...sectionPath, 'insecure'])) continue
+    const path = [...sectionPath, 'server']
+    const host = extractHost(read.string(values, path))
+    if (host !== null) servers.push({ path, host })
+  }
+  return servers
+}
+
+function checkExtraSans(context: RuleContext): readonly RawFinding[] {
+  const isInCertificate = createCertificateHostTest(context)
+  const findings: RawFinding[] = []
+  for (const [index, name] of read.list(context.values, extraSansPath).entries()) {
+    if (typeof name !== 'string' || isValidCertificateName(name)) continue
+    const path = [...extraSansPath, String(index)]
+    const message = t`"${name}" is not a host name or IP address, so the certificate is not valid for it.`
+    const intendedHost = ipRangeSuffixPattern.test(name) ? null : extractValidHost(name)
+    if (intendedHost === null) {
+      // The entry names no host that a client could fail to connect to.
+      findings.push({ paths: [path], severity: 'info', message })
+      continue
+    }
+    const useHostFix = fix.safe(t`Use ${intendedHost}`, editList.replace(context, path, intendedHost))
+    if (isInCertificate(intendedHost))
+      findings.push({ paths: [path], severity: 'info', message, fix: useHostFix })
+    else findings.push({ paths: [path], message, fix: useHostFix })
+  }
+  return findings
+}
+
+/** Unlike Kubernetes, a certificate also accepts uppercase, underscores and a final dot in a host name. */
+function isValidCertificateName(name: string): boolean {
+  return looksLikeIpAddress(name) || isHostName(name, { isRelaxed: true })
+}
+
+/** Returns a function that checks whether the certificate includes a host, or may include it at run time. */
+function createCertificateHostTest(context: RuleContext): (host: string) => boolean {
+  const { values, assumedInputs } = context
+  const certificateNames = listKnownCertificateNames(context)
+  const serviceType = read.string(values, [...serviceSpecPath, 'type'])
+  const isStandalone = read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
+  // In these cases, the running control plane adds the addresses of the Service and of nodes, which we do not
+  // know.
+  const mayIncludeAnyIp = serviceType === 'NodePort' || serviceType === 'LoadBalancer' || isStandalone
+  const isReleaseNameUnknown = assumedInputs?.includes('name') === true
+  return (host) => {
+    if (listMatchingCertificateNames(host).some((name) => certificateNames.has(name))) return true
+    if (host === '127.0.0.1') return true
+    if (mayIncludeAnyIp && looksLikeIpAddress(host)) return true
+    // If nobody stated the name of the release, any Service may be the Service of the release.
+    if (isReleaseNameUnknown && serviceHostPattern.test(host)) return true
+    // AWS gives load balancers a name instead of an address.
+    return serviceType === 'LoadBalancer' && host.endsWith('.amazonaws.com')
+  }
+}
+
+/** Lists the names in the certificate that are fixed or follow from the values, in lowercase. */
+function listKnownCertificateNames({ values, release }: RuleContext): ReadonlySet<string> {
+  const domain = read.string(values, splitDottedPath('networking.advanced.clusterDomain'))
+  const apiServiceName = 'kubernetes.default.svc'
+  const names = [
+    'localhost',
+    'kubernetes',
+    'kubernetes.default',
+    apiServiceName,
+    `${apiServiceName}.${domain || 'cluster.local'}`,
+    release.name,
+    `${release.name}.${release.namespace}`,
+    '*.nodes.vcluster.com',
+    read.string(values, ingressHostPath),
+    extractHost(read.string(values, splitDottedPath('controlPlane.endpoint'))),
+    read.string(values, [...serviceSpecPath, 'clusterIP']),
+    ...read.list(values, extraSansPath),
+  ]
+  return new Set(names.filter((name) => typeof name === 'string').map((name) => name.toLowerCase()))
+}
+
+function exportExample(exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): RuleExample {
+  return { overrides: { controlPlane, exportKubeConfig } }
+}
+
+function buildSanSettings(...extraSANs: readonly string[]): JsonObject {
+  return { proxy: { extraSANs } }
+}

@@ -3,33 +3,21 @@ import type { Path } from '../../../text/json.ts'
 import { checkDnsLabel, checkDnsSubdomain } from '../../kubernetes/formats.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, toValidObjectName } from '../../engine/fixes.ts'
 
 // vCluster can export its kubeconfig to Secrets in the host cluster. This rule checks their names and
 // namespaces.
 
+/** The name or the namespace of an exported Secret. */
+interface NameSetting {
+  readonly path: Path
+  readonly key: 'name' | 'namespace'
+  readonly name: string
+}
+
 const secretPath = splitDottedPath('exportKubeConfig.secret')
 const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
-
-/** Finds the names and namespaces of exported Secrets that Kubernetes rejects. */
-function findInvalidNames({ values }: RuleContext) {
-  // In standalone mode, the kubeconfig is written to a file.
-  if (read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))) return []
-  const secretPaths: readonly Path[] = [
-    secretPath,
-    ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, String(index)]),
-  ]
-  return secretPaths.flatMap((path) =>
-    (['name', 'namespace'] as const).flatMap((key) => {
-      const name = read.string(values, [...path, key])
-      // Both validators return an error message, or an empty string for a valid name.
-      const validate = key === 'name' ? checkDnsSubdomain : checkDnsLabel
-      const isValid = name === '' || validate(name) === ''
-      return isValid ? [] : [{ path: [...path, key], key, name }]
-    }),
-  )
-}
 
 export const exportSecretNameRule: Rule = {
   id: 'export-secret-name',
@@ -41,21 +29,11 @@ export const exportSecretNameRule: Rule = {
     'loft-sh/vcluster pkg/setup/controllers.go@v0.36.1',
     'https://kubernetes.io/docs/concepts/overview/working-with-objects/names/',
   ],
-  check: (context) =>
-    findInvalidNames(context).map(({ path, key, name }) => {
-      const validName = toValidObjectName(name, '')
-      return {
-        paths: [path],
-        message:
-          key === 'name'
-            ? t`"${name}" is not a valid Secret name: use lowercase letters, digits, "-" and ".".`
-            : t`"${name}" is not a valid namespace name.`,
-        ...(validName !== '' &&
-          checkDnsLabel(validName) === '' && {
-            fix: fix.toConfirm(t`Use ${validName}`, editValue.set(path, validName)),
-          }),
-      }
-    }),
+  check(context) {
+    // In standalone mode, the kubeconfig is written to a file.
+    if (read.isTrue(context.values, splitDottedPath('controlPlane.standalone.enabled'))) return []
+    return listNameSettings(context).filter(isRejectedByKubernetes).map(buildInvalidNameFinding)
+  },
   examples: {
     bad: [
       ruleExample.exportKubeConfig({ secret: { name: 'Blue_Config' } }),
@@ -74,4 +52,46 @@ export const exportSecretNameRule: Rule = {
       },
     ],
   },
+}
+
+/** Lists the names and namespaces that the values set for exported Secrets. */
+function listNameSettings({ values }: RuleContext): readonly NameSetting[] {
+  const secretPaths: readonly Path[] = [
+    secretPath,
+    ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, String(index)]),
+  ]
+  const settings: NameSetting[] = []
+  for (const sectionPath of secretPaths) {
+    for (const key of ['name', 'namespace'] as const) {
+      const path = [...sectionPath, key]
+      const name = read.string(values, path)
+      if (name !== '') settings.push({ path, key, name })
+    }
+  }
+  return settings
+}
+
+function isRejectedByKubernetes({ key, name }: NameSetting): boolean {
+  const errorMessage = key === 'name' ? checkDnsSubdomain(name) : checkDnsLabel(name)
+  return errorMessage !== ''
+}
+
+function buildInvalidNameFinding({ path, key, name }: NameSetting): RawFinding {
+  const message =
+    key === 'name'
+      ? t`"${name}" is not a valid Secret name: use lowercase letters, digits, "-" and ".".`
+      : t`"${name}" is not a valid namespace name.`
+  const finding = { paths: [path], message }
+  const validName = suggestValidName(name)
+  if (validName === null) return finding
+  return { ...finding, fix: fix.toConfirm(t`Use ${validName}`, editValue.set(path, validName)) }
+}
+
+/** Returns `blue-config` for `Blue_Config`, or null if no valid name results. */
+function suggestValidName(name: string): string | null {
+  // These names may start with a digit, so they need no prefix.
+  const noPrefix = ''
+  const suggestedName = toValidObjectName(name, noPrefix)
+  const isValid = suggestedName !== '' && checkDnsLabel(suggestedName) === ''
+  return isValid ? suggestedName : null
 }

@@ -4,26 +4,29 @@ import type { Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { imagePaths } from '../../../cluster/topology/images.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules find host names and image registries that contain a scheme, a port or a path where none is
 // allowed.
 
-const exposurePaths = [splitDottedPath('controlPlane.ingress'), splitDottedPath('controlPlane.tlsRoute')]
+interface TextSetting {
+  readonly path: Path
+  readonly text: string
+}
+
+const ingressAndRoutePaths = [
+  splitDottedPath('controlPlane.ingress'),
+  splitDottedPath('controlPlane.tlsRoute'),
+]
 const defaultRegistryPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
 const registryPaths = [defaultRegistryPath, ...imagePaths.map((path) => [...path, 'registry'])]
 
-/** Matches the registry part of an image name: a host, an optional port and optional folders. */
+/** Matches a host with an optional port and optional folders, such as `registry.example.com:5000/mirror/`. */
 const registryPattern =
   /^[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::\d{1,5})?(?:\/[a-z0-9]+(?:[-._]+[a-z0-9]+)*)*\/?$/i
-
-/** Returns the path and the text of each setting that is a non-empty string. */
-const readNonEmptyStrings = ({ values }: RuleContext, paths: readonly Path[]) =>
-  paths.map((path) => ({ path, text: read.string(values, path) })).filter(({ text }) => text !== '')
-
-const ingressExample = (host: string): RuleExample =>
-  ruleExample.controlPlane({ ingress: { enabled: true, host } })
+/** Matches a scheme, such as `https://`. */
+const schemePattern = /^[a-z]+:\/\//i
 
 export const hostNameRules: readonly Rule[] = [
   {
@@ -33,20 +36,12 @@ export const hostNameRules: readonly Rule[] = [
     why: 'The host of an Ingress or TLSRoute is a DNS name in lowercase, without scheme, port and path. Kubernetes rejects anything else, so the installation fails.',
     docs: ['https://kubernetes.io/docs/concepts/services-networking/ingress/#hostname-wildcards'],
     check(context) {
-      const enabledPaths = exposurePaths.filter((path) => read.isTrue(context.values, [...path, 'enabled']))
-      const invalidHosts = readNonEmptyStrings(
-        context,
-        enabledPaths.map((path) => [...path, 'host']),
-      ).filter(({ text }) => !isHostName(text))
-      return invalidHosts.map(({ path, text }) => {
-        const host = extractValidHost(text)
-        return {
-          paths: [path],
-          message: t`"${text}" is not a valid value for ${path.slice(-2).join('.')}: use a DNS name such as team-a.example.com.`,
-          ...(host !== null &&
-            isHostName(host) && { fix: fix.safe(t`Use ${host}`, editValue.set(path, host)) }),
-        }
-      })
+      const hostnamePaths = ingressAndRoutePaths
+        .filter((path) => read.isTrue(context.values, [...path, 'enabled']))
+        .map((path) => [...path, 'host'])
+      return readNonEmptyStrings(context, hostnamePaths)
+        .filter(({ text }) => !isHostName(text))
+        .map(buildInvalidHostnameFinding)
     },
     examples: {
       bad: [
@@ -72,6 +67,8 @@ export const hostNameRules: readonly Rule[] = [
     id: 'registry-invalid',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    // The rule `registry-format` checks the same settings more strictly, and also rejects uppercase and a
+    // final slash.
     hidesSameSettingFindingsOf: ['registry-format'],
     title: 'Invalid image registry',
     why: 'The chart puts the registry in front of the image name. With a scheme, the name is invalid and the image cannot be pulled.',
@@ -79,16 +76,7 @@ export const hostNameRules: readonly Rule[] = [
     check: (context) =>
       readNonEmptyStrings(context, registryPaths)
         .filter(({ text }) => !registryPattern.test(text))
-        .map(({ path, text }) => {
-          const withoutScheme = text.trim().replace(/^[a-z]+:\/\//i, '')
-          return {
-            paths: [path],
-            message: t`"${text}" is not a valid registry: use a host such as registry.example.com.`,
-            ...(registryPattern.test(withoutScheme) && {
-              fix: fix.safe(t`Use ${withoutScheme}`, editValue.set(path, withoutScheme)),
-            }),
-          }
-        }),
+        .map(buildInvalidRegistryFinding),
     examples: {
       bad: [
         ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'https://registry.example.com' } }),
@@ -102,3 +90,29 @@ export const hostNameRules: readonly Rule[] = [
     },
   },
 ]
+
+function readNonEmptyStrings({ values }: RuleContext, paths: readonly Path[]): readonly TextSetting[] {
+  return paths.map((path) => ({ path, text: read.string(values, path) })).filter(({ text }) => text !== '')
+}
+
+function buildInvalidHostnameFinding({ path, text }: TextSetting): RawFinding {
+  const shortPath = path.slice(-2).join('.') // such as `ingress.host`
+  const message = t`"${text}" is not a valid value for ${shortPath}: use a DNS name such as team-a.example.com.`
+  const finding = { paths: [path], message }
+  // Kubernetes accepts no IP address here, so only a host name makes a fix.
+  const hostnameOrIp = extractValidHost(text)
+  if (hostnameOrIp === null || !isHostName(hostnameOrIp)) return finding
+  return { ...finding, fix: fix.safe(t`Use ${hostnameOrIp}`, editValue.set(path, hostnameOrIp)) }
+}
+
+function buildInvalidRegistryFinding({ path, text }: TextSetting): RawFinding {
+  const message = t`"${text}" is not a valid registry: use a host such as registry.example.com.`
+  const finding = { paths: [path], message }
+  const registry = text.trim().replace(schemePattern, '')
+  if (!registryPattern.test(registry)) return finding
+  return { ...finding, fix: fix.safe(t`Use ${registry}`, editValue.set(path, registry)) }
+}
+
+function ingressExample(host: string): RuleExample {
+  return ruleExample.controlPlane({ ingress: { enabled: true, host } })
+}

@@ -5,11 +5,18 @@ import { listApiNodePorts, hasLoadBalancer } from '../../../cluster/topology/clo
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { isPathPrefix, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
-import { containsIpRange } from '../../../text/formats/ip.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import {
+  detectLoadBalancerPlatform,
+  isLoadBalancerOnNodeNetwork,
+  isLoadBalancerRestricted,
+  listLoadBalancerAnnotations,
+  listRequestedAddresses,
+  readLoadBalancerClass,
+} from './load-balancer-settings.ts'
 
 // These rules check the load balancer that a cloud, or a controller such as MetalLB, creates for the Service
 // of the control plane. "Platform" is the kind of host cluster here, such as EKS or GKE.
@@ -22,161 +29,14 @@ const annotationsPath = splitDottedPath('controlPlane.service.annotations')
 const nodePortQuotaPath = [...splitDottedPath('policies.resourceQuota.quota'), 'services.nodeports']
 const awsAnnotationPrefix = 'service.beta.kubernetes.io/aws-load-balancer'
 const targetTypeAnnotation = `${awsAnnotationPrefix}-nlb-target-type`
-
-const readAnnotations = (values: JsonObject): readonly (readonly [key: string, text: string])[] =>
-  Object.entries(read.object(values, annotationsPath)).map(([key, value]) => [
-    key,
-    read.scalarAsString(value, []),
-  ])
-const readLoadBalancerClass = (values: JsonObject): string =>
-  read.string(values, [...serviceSpecPath, 'loadBalancerClass'])
-
-/** Each cloud reads only its own annotations. */
-const cloudAnnotationPatterns = [
-  ['eks', /\/aws-/],
-  ['gke', /gke\.io|google\.com/],
-  ['aks', /\/azure-/],
-] as const
-
-const findAnnotationCloud = (key: string): Platform | undefined =>
-  cloudAnnotationPatterns.find(([, pattern]) => pattern.test(key))?.[0]
-
-/**
- * Returns the platform whose controller serves the load balancer: the one that the user stated, or else the
- * only cloud whose annotations are set. Returns null if it is unknown, or if the load balancer class belongs
- * to another controller.
- */
-export function detectLoadBalancerPlatform({ values, cluster }: RuleContext): Platform | null {
-  const loadBalancerClass = readLoadBalancerClass(values)
-  const belongsToCloud = loadBalancerClass === '' || /aws|gke\.io/.test(loadBalancerClass)
-  if (!belongsToCloud) return null
-  const annotatedClouds = new Set(readAnnotations(values).flatMap(([key]) => findAnnotationCloud(key) ?? []))
-  const [firstCloud = null] = annotatedClouds
-  return cluster.platform ?? (annotatedClouds.size > 1 ? null : firstCloud)
-}
-
-/** RFC 1918, RFC 6598, loopback, and the unique local addresses of IPv6. */
-const privateBlocks = [
-  '10.0.0.0/8',
-  '172.16.0.0/12',
-  '192.168.0.0/16',
-  '100.64.0.0/10',
-  '127.0.0.0/8',
-  'fc00::/7',
-]
-
-const isPrivateAddress = (text: string): boolean =>
-  !text.includes('/') && privateBlocks.some((block) => containsIpRange(block, text))
-
-/** Matches annotations that ask for addresses, such as `metallb.io/loadBalancerIPs`. */
-const addressAnnotationPattern = /(?:balancer-?ips?|[-/]ips|-ipv[46]|-ipv4-addresses)$/i
-
-/**
- * Lists the addresses that the Service asks for. MetalLB, kube-vip, Cilium and the clouds each have an
- * annotation for them.
- */
-const readRequestedAddresses = (values: JsonObject): readonly string[] =>
-  [
-    read.string(values, fixedIpPath),
-    ...readAnnotations(values)
-      .filter(([key]) => addressAnnotationPattern.test(key))
-      .map(([, text]) => text),
-  ].flatMap((text) => text.split(/[\s,]+/).filter(Boolean))
-
-/** Checks whether source ranges, an annotation or a private address limit who can reach the load balancer. */
-function isRestricted({ values, placeholderPaths, cluster: { platform } }: RuleContext): boolean {
-  const isReadByPlatform = (key: string): boolean =>
-    !getPlatformFacts(platform).isCloud || (findAnnotationCloud(key) ?? platform) === platform
-  // The clouds write either `…-scheme: internal` or `…-internal: "true"`.
-  const restrictsAccess = ([key, text]: readonly [string, string]): boolean =>
-    isReadByPlatform(key) &&
-    (/^internal$/i.test(text) || (/internal|source-ranges$/i.test(key) && text !== 'false'))
-  const addresses = readRequestedAddresses(values)
-  // A placeholder that another tool fills in may become a private address. Another rule reports it as not
-  // checked.
-  const hasAddressPlaceholder = placeholderPaths.some((path) => {
-    const specKey = path[serviceSpecPath.length]
-    return (
-      isPathPrefix(serviceSpecPath, path) &&
-      (specKey === 'loadBalancerIP' || specKey === 'loadBalancerSourceRanges')
-    )
-  })
-  return (
-    hasAddressPlaceholder ||
-    readAnnotations(values).some(restrictsAccess) ||
-    read.list(values, [...serviceSpecPath, 'loadBalancerSourceRanges']).length > 0 ||
-    (addresses.length > 0 && addresses.every(isPrivateAddress)) ||
-    readLoadBalancerClass(values) === 'tailscale'
-  )
-}
-
-/**
- * Load balancers outside the clouds take their address from the network of the nodes, which is usually
- * private.
- */
-const isOnNodeNetwork = ({ values, cluster: { platform } }: RuleContext): boolean =>
-  platform === 'kind' ||
-  getPlatformFacts(platform).hasLoadBalancer !== undefined ||
-  [readLoadBalancerClass(values), ...readAnnotations(values).map(([key]) => key)].some((name) =>
-    /metallb|kube-vip|cilium/.test(name),
-  )
-
-/**
- * Returns a fix that adds the cloud's annotations for an internal load balancer. Returns undefined if we do
- * not know them, or if the Service asks for a public address.
- */
-function buildMakeInternalFix(context: RuleContext): Fix | undefined {
-  const cloud = cloudBalancers.find(({ platform }) => platform === detectLoadBalancerPlatform(context))
-  if (!cloud || readRequestedAddresses(context.values).length > 0) return undefined
-  const edits = Object.entries(cloud.internal).map(([key, value]) =>
-    editValue.set([...annotationsPath, key], value),
-  )
-  return fix.toConfirm(t`Make the load balancer internal`, ...edits)
-}
+const schemeAnnotation = `${awsAnnotationPrefix}-scheme`
 
 /** Matches a port number other than those of the Service itself, 443 and 10250. */
 const otherPortPattern = /^(?!443$|10250$)\d+$/
 
-/** Checks whether the Service tells the cloud not to use its node ports for traffic and health probes. */
-function bypassesNodePorts(values: JsonObject, platform: 'eks' | 'aks'): boolean {
-  const annotations = readAnnotations(values)
-  if (platform === 'aks')
-    return (
-      read.string(values, [...serviceSpecPath, 'externalTrafficPolicy']) === 'Local' ||
-      annotations.some(([key, text]) => key.endsWith('_no_probe_rule') && text.toLowerCase() === 'true') ||
-      // A health probe that names a port of the Service goes to its node port, so only another port avoids it
-      // (cloud-provider-azure, azure_loadbalancer_healthprobe.go).
-      annotations.some(([key, text]) => key.endsWith('_health-probe_port') && otherPortPattern.test(text))
-    )
-  const target = read.string(values, [...annotationsPath, targetTypeAnnotation])
-  const defaultsToIp =
-    readLoadBalancerClass(values) === 'eks.amazonaws.com/nlb' ||
-    read.string(values, [...annotationsPath, `${awsAnnotationPrefix}-type`]) === 'nlb-ip'
-  return target === 'ip' || (target === '' && defaultsToIp)
-}
+/** A node port of 0 means that the values set none. */
+const unsetNodePort = 0
 
-/** The fix also raises the quota for node ports if that would otherwise reject the Service. */
-function buildAllocateNodePortsFix(context: RuleContext): Fix {
-  const neededPorts = listApiNodePorts(context.values).length
-  const allowedPorts = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
-  const isQuotaTooSmall =
-    isPolicyRendered(context, policyEnabledPaths.resourceQuota) &&
-    allowedPorts !== null &&
-    allowedPorts < neededPorts
-  const quotaEdits = isQuotaTooSmall ? [editValue.set(nodePortQuotaPath, allowedPorts + neededPorts)] : []
-  return fix.toConfirm(t`Allocate node ports`, editValue.unset(allocateNodePortsPath), ...quotaEdits)
-}
-
-const loadBalancerExample = (
-  platform: Platform | null,
-  spec: JsonObject = {},
-  annotations?: JsonObject,
-): RuleExample => ({
-  ...ruleExample.controlPlane({
-    service: { spec: { type: 'LoadBalancer', ...spec }, ...(annotations && { annotations }) },
-  }),
-  cluster: { platform },
-})
 const withoutNodePorts = { allocateLoadBalancerNodePorts: false }
 const gkeInternal = { 'networking.gke.io/load-balancer-type': 'Internal' }
 
@@ -187,50 +47,23 @@ export const loadBalancerRules: readonly Rule[] = [
     title: 'API is open to everyone',
     why: 'The load balancer has no source ranges, no private address and no annotation that keeps it internal.',
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.36.1'],
-    check(context) {
-      const { values } = context
-      if (!hasLoadBalancer(values) || isRestricted(context)) return []
-      if (isOnNodeNetwork(context)) {
-        const message = t`Everyone who can reach the network of the load balancer can connect. Source ranges limit that.`
-        return [
-          {
-            paths: [serviceTypePath],
-            severity: 'info',
-            title: t`Load balancer without source ranges`,
-            message,
-          },
-        ]
-      }
-      const isIntended =
-        read.string(values, [...annotationsPath, `${awsAnnotationPrefix}-scheme`]) === 'internet-facing'
-      const makeInternalFix = buildMakeInternalFix(context)
-      return [
-        {
-          paths: [serviceTypePath],
-          message: getPlatformFacts(detectLoadBalancerPlatform(context)).isCloud
-            ? t`The load balancer exposes the API to everyone: set source ranges or make it internal.`
-            : t`If the load balancer gets a public address, everyone can reach the API: set source ranges.`,
-          ...(isIntended && { severity: 'info' }),
-          ...(makeInternalFix && { fix: makeInternalFix }),
-        },
-      ]
-    },
+    check: checkPublicAccess,
     examples: {
       bad: [
-        loadBalancerExample(null),
-        loadBalancerExample('gke'),
-        loadBalancerExample('talos'),
-        loadBalancerExample(null, { loadBalancerIP: '203.0.113.7' }),
-        loadBalancerExample(null, {}, { [`${awsAnnotationPrefix}-scheme`]: 'internet-facing' }),
-        loadBalancerExample('aks', {}, gkeInternal),
+        loadBalancerExample({}),
+        loadBalancerExample({ platform: 'gke' }),
+        loadBalancerExample({ platform: 'talos' }),
+        loadBalancerExample({ spec: { loadBalancerIP: '203.0.113.7' } }),
+        loadBalancerExample({ annotations: { [schemeAnnotation]: 'internet-facing' } }),
+        loadBalancerExample({ platform: 'aks', annotations: gkeInternal }),
       ],
       good: [
         {},
-        loadBalancerExample(null, { loadBalancerSourceRanges: ['10.0.0.0/8'] }),
-        loadBalancerExample(null, {}, gkeInternal),
-        loadBalancerExample(null, { loadBalancerIP: '172.20.0.15' }),
-        loadBalancerExample(null, { loadBalancerIP: '${LB_IP}' }),
-        loadBalancerExample(null, {}, { 'metallb.io/loadBalancerIPs': '192.168.1.20,fd00::20' }),
+        loadBalancerExample({ spec: { loadBalancerSourceRanges: ['10.0.0.0/8'] } }),
+        loadBalancerExample({ annotations: gkeInternal }),
+        loadBalancerExample({ spec: { loadBalancerIP: '172.20.0.15' } }),
+        loadBalancerExample({ spec: { loadBalancerIP: '${LB_IP}' } }),
+        loadBalancerExample({ annotations: { 'metallb.io/loadBalancerIPs': '192.168.1.20,fd00::20' } }),
       ],
     },
   },
@@ -243,53 +76,29 @@ export const loadBalancerRules: readonly Rule[] = [
       'https://github.com/kubernetes-sigs/aws-load-balancer-controller/issues/2492',
       'https://github.com/Azure/AKS/issues/3165',
     ],
-    check(context) {
-      const { values } = context
-      const platform = detectLoadBalancerPlatform(context)
-      if (platform !== 'eks' && platform !== 'aks') return []
-      // A node port of 0 means that the values set none.
-      const lacksPort =
-        read.switchAsString(values, allocateNodePortsPath) === 'false' && listApiNodePorts(values).includes(0)
-      if (!hasLoadBalancer(values) || !lacksPort || bypassesNodePorts(values, platform)) return []
-      const message =
-        platform === 'eks'
-          ? t`With allocateLoadBalancerNodePorts: false, AWS creates no load balancer unless it uses IP targets.`
-          : t`With allocateLoadBalancerNodePorts: false, AKS usually cannot create the health probe, so the API gets no address.`
-      return [{ paths: [allocateNodePortsPath], message, fix: buildAllocateNodePortsFix(context) }]
-    },
+    check: checkNodePorts,
     examples: {
       bad: [
-        loadBalancerExample('eks', withoutNodePorts),
-        loadBalancerExample(null, withoutNodePorts, { [`${awsAnnotationPrefix}-scheme`]: 'internal' }),
-        {
-          overrides: {
-            ...loadBalancerExample('aks', withoutNodePorts).overrides,
-            policies: { resourceQuota: { enabled: true } },
-          },
-          cluster: { platform: 'aks' },
-        },
-        {
-          overrides: {
-            ...loadBalancerExample('aks', withoutNodePorts).overrides,
-            policies: { resourceQuota: { enabled: true, quota: { 'services.nodeports': 1 } } },
-          },
-          cluster: { platform: 'aks' },
-        },
-        loadBalancerExample('aks', withoutNodePorts, {
-          'service.beta.kubernetes.io/port_443_health-probe_port': '443',
-        }),
-        loadBalancerExample('aks', withoutNodePorts, {
-          'service.beta.kubernetes.io/port_443_no_probe_rule': 'false',
-        }),
+        loadBalancerExample({ platform: 'eks', spec: withoutNodePorts }),
+        loadBalancerExample({ spec: withoutNodePorts, annotations: { [schemeAnnotation]: 'internal' } }),
+        aksQuotaExample({ enabled: true }),
+        aksQuotaExample({ enabled: true, quota: { 'services.nodeports': 1 } }),
+        aksProbeExample({ 'service.beta.kubernetes.io/port_443_health-probe_port': '443' }),
+        aksProbeExample({ 'service.beta.kubernetes.io/port_443_no_probe_rule': 'false' }),
       ],
       good: [
-        loadBalancerExample('aks', withoutNodePorts, {
-          'service.beta.kubernetes.io/port_443_no_probe_rule': 'true',
+        aksProbeExample({ 'service.beta.kubernetes.io/port_443_no_probe_rule': 'true' }),
+        loadBalancerExample({ platform: 'eks' }),
+        loadBalancerExample({ platform: 'gke', spec: withoutNodePorts }),
+        loadBalancerExample({
+          platform: 'eks',
+          spec: withoutNodePorts,
+          annotations: { [targetTypeAnnotation]: 'ip' },
         }),
-        loadBalancerExample('eks'),
-        loadBalancerExample('gke', withoutNodePorts),
-        loadBalancerExample('eks', withoutNodePorts, { [targetTypeAnnotation]: 'ip' }),
-        loadBalancerExample('aks', { ...withoutNodePorts, externalTrafficPolicy: 'Local' }),
+        loadBalancerExample({
+          platform: 'aks',
+          spec: { ...withoutNodePorts, externalTrafficPolicy: 'Local' },
+        }),
       ],
     },
   },
@@ -304,16 +113,127 @@ export const loadBalancerRules: readonly Rule[] = [
     ],
     check(context) {
       const address = read.string(context.values, fixedIpPath)
-      if (address === '' || !hasLoadBalancer(context.values) || detectLoadBalancerPlatform(context) !== 'eks')
-        return []
+      if (address === '' || !hasLoadBalancer(context.values)) return []
+      if (detectLoadBalancerPlatform(context) !== 'eks') return []
       const message = t`AWS does not support loadBalancerIP, so the API will not get the address ${address}. Use a DNS name instead.`
       return [
         { paths: [fixedIpPath], message, fix: fix.toConfirm(t`Remove it`, editValue.unset(fixedIpPath)) },
       ]
     },
     examples: {
-      bad: [loadBalancerExample('eks', { loadBalancerIP: '10.0.0.5' })],
-      good: [loadBalancerExample('eks'), loadBalancerExample('gke', { loadBalancerIP: '10.0.0.5' })],
+      bad: [loadBalancerExample({ platform: 'eks', spec: { loadBalancerIP: '10.0.0.5' } })],
+      good: [
+        loadBalancerExample({ platform: 'eks' }),
+        loadBalancerExample({ platform: 'gke', spec: { loadBalancerIP: '10.0.0.5' } }),
+      ],
     },
   },
 ]
+
+function checkPublicAccess(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  if (!hasLoadBalancer(values) || isLoadBalancerRestricted(context)) return []
+  if (isLoadBalancerOnNodeNetwork(context)) {
+    const message = t`Everyone who can reach the network of the load balancer can connect. Source ranges limit that.`
+    return [
+      { paths: [serviceTypePath], severity: 'info', title: t`Load balancer without source ranges`, message },
+    ]
+  }
+  const platform = detectLoadBalancerPlatform(context)
+  const message = getPlatformFacts(platform).isCloud
+    ? t`The load balancer exposes the API to everyone: set source ranges or make it internal.`
+    : t`If the load balancer gets a public address, everyone can reach the API: set source ranges.`
+  let finding: RawFinding = { paths: [serviceTypePath], message }
+  const isExplicitlyPublic = read.string(values, [...annotationsPath, schemeAnnotation]) === 'internet-facing'
+  if (isExplicitlyPublic) finding = { ...finding, severity: 'info' }
+  const makeInternalFix = buildMakeInternalFix(values, platform)
+  return [makeInternalFix ? { ...finding, fix: makeInternalFix } : finding]
+}
+
+/**
+ * Returns a fix that adds the platform's annotations for an internal load balancer. Returns null if we do not
+ * know these annotations, or if the Service asks for a public address.
+ */
+function buildMakeInternalFix(values: JsonObject, platform: Platform | null): Fix | null {
+  const internalAnnotations = cloudBalancers.find((balancer) => balancer.platform === platform)?.internal
+  if (!internalAnnotations || listRequestedAddresses(values).length > 0) return null
+  const edits = Object.entries(internalAnnotations).map(([key, value]) =>
+    editValue.set([...annotationsPath, key], value),
+  )
+  return fix.toConfirm(t`Make the load balancer internal`, ...edits)
+}
+
+function checkNodePorts(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  const platform = detectLoadBalancerPlatform(context)
+  if (platform !== 'eks' && platform !== 'aks') return []
+  if (!hasLoadBalancer(values) || !lacksNodePort(values)) return []
+  const worksWithoutNodePorts =
+    platform === 'eks' ? usesIpTargetsOnEks(values) : avoidsNodePortProbesOnAks(values)
+  if (worksWithoutNodePorts) return []
+  const message =
+    platform === 'eks'
+      ? t`With allocateLoadBalancerNodePorts: false, AWS creates no load balancer unless it uses IP targets.`
+      : t`With allocateLoadBalancerNodePorts: false, AKS usually cannot create the health probe, so the API gets no address.`
+  return [{ paths: [allocateNodePortsPath], message, fix: buildAllocateNodePortsFix(context) }]
+}
+
+/** Checks whether a port of the Service gets no node port, neither from Kubernetes nor from the values. */
+function lacksNodePort(values: JsonObject): boolean {
+  const isAllocationDisabled = read.switchAsString(values, allocateNodePortsPath) === 'false'
+  return isAllocationDisabled && listApiNodePorts(values).includes(unsetNodePort)
+}
+
+/** With IP targets, AWS sends the traffic straight to the pods. */
+function usesIpTargetsOnEks(values: JsonObject): boolean {
+  const targetType = read.string(values, [...annotationsPath, targetTypeAnnotation])
+  if (targetType !== '') return targetType === 'ip'
+  const loadBalancerType = read.string(values, [...annotationsPath, `${awsAnnotationPrefix}-type`])
+  return readLoadBalancerClass(values) === 'eks.amazonaws.com/nlb' || loadBalancerType === 'nlb-ip'
+}
+
+function avoidsNodePortProbesOnAks(values: JsonObject): boolean {
+  if (read.string(values, [...serviceSpecPath, 'externalTrafficPolicy']) === 'Local') return true
+  return listLoadBalancerAnnotations(values).some(({ key, text }) => {
+    const disablesProbe = key.endsWith('_no_probe_rule') && text.toLowerCase() === 'true'
+    // A health probe that names a port of the Service goes to its node port, so only another port avoids it
+    // (cloud-provider-azure, azure_loadbalancer_healthprobe.go).
+    const probesOtherPort = key.endsWith('_health-probe_port') && otherPortPattern.test(text)
+    return disablesProbe || probesOtherPort
+  })
+}
+
+/**
+ * If the quota for node ports would reject the Service, the fix also raises it by the ports of the Service,
+ * so that the old quota remains for other Services.
+ */
+function buildAllocateNodePortsFix(context: RuleContext): Fix {
+  const neededPorts = listApiNodePorts(context.values).length
+  const allowedPorts = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
+  const isQuotaTooSmall =
+    isPolicyRendered(context, policyEnabledPaths.resourceQuota) &&
+    allowedPorts !== null &&
+    allowedPorts < neededPorts
+  const quotaEdits = isQuotaTooSmall ? [editValue.set(nodePortQuotaPath, allowedPorts + neededPorts)] : []
+  return fix.toConfirm(t`Allocate node ports`, editValue.unset(allocateNodePortsPath), ...quotaEdits)
+}
+
+function loadBalancerExample(options: {
+  readonly platform?: Platform
+  readonly spec?: JsonObject
+  readonly annotations?: JsonObject
+}): RuleExample {
+  const { platform = null, annotations } = options
+  const spec = { type: 'LoadBalancer', ...options.spec }
+  const service = annotations ? { spec, annotations } : { spec }
+  return { ...ruleExample.controlPlane({ service }), cluster: { platform } }
+}
+
+function aksProbeExample(annotations: JsonObject): RuleExample {
+  return loadBalancerExample({ platform: 'aks', spec: withoutNodePorts, annotations })
+}
+
+function aksQuotaExample(resourceQuota: JsonObject): RuleExample {
+  const example = loadBalancerExample({ platform: 'aks', spec: withoutNodePorts })
+  return { ...example, overrides: { ...example.overrides, policies: { resourceQuota } } }
+}

@@ -15,10 +15,13 @@ const httpsNodePortPath = splitDottedPath('controlPlane.service.httpsNodePort')
 const kubeletNodePortPath = splitDottedPath('controlPlane.service.kubeletNodePort')
 const proxyPortPath = splitDottedPath('controlPlane.proxy.port')
 const istioEnabledPath = splitDottedPath('integrations.istio.enabled')
-const serviceTemplate = 'loft-sh/vcluster chart/templates/service.yaml@v0.36.1'
+const serviceTemplateSource = 'loft-sh/vcluster chart/templates/service.yaml@v0.36.1'
 
 /** As a node port, 0 lets Kubernetes choose one. */
 const automaticPort = 0
+const minNodePort = 30000
+const maxNodePort = 32767
+const apiContainerPort = 8443
 
 /** Lists the node ports that the values set. */
 const readFixedNodePorts = ({ values }: RuleContext) =>
@@ -34,7 +37,7 @@ export const serviceRules: readonly Rule[] = [
     severity: 'error',
     title: 'Duplicate node port',
     why: 'A node port can belong to only one port of one Service.',
-    docs: [serviceTemplate],
+    docs: [serviceTemplateSource],
     check(context) {
       const [first, second] = readFixedNodePorts(context)
       if (!first || !second || first.port !== second.port) return []
@@ -64,11 +67,13 @@ export const serviceRules: readonly Rule[] = [
     versions: { from: '0.25' },
     title: 'Duplicate node port',
     why: 'With the Istio integration, the Service has another port that wakes the cluster, and the chart gives it the node port of the API.',
-    docs: [serviceTemplate],
+    docs: [serviceTemplateSource],
     check({ values }) {
       const port = read.number(values, httpsNodePortPath) ?? automaticPort
-      const replacesChartPorts = read.list(values, [...serviceSpecPath, 'ports']).length > 0
-      if (!read.isTrue(values, istioEnabledPath) || port <= 0 || replacesChartPorts) return []
+      const hasFixedNodePort = port > automaticPort
+      // Custom ports replace all ports of the chart, including the port for Istio.
+      const hasCustomPorts = read.list(values, [...serviceSpecPath, 'ports']).length > 0
+      if (!read.isTrue(values, istioEnabledPath) || !hasFixedNodePort || hasCustomPorts) return []
       const message = t`With Istio, two ports of the Service use node port ${port}.`
       return [
         {
@@ -101,7 +106,7 @@ export const serviceRules: readonly Rule[] = [
     docs: ['https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport'],
     check: (context) =>
       readFixedNodePorts(context)
-        .filter(({ port }) => port < 30000 || port > 32767)
+        .filter(({ port }) => port < minNodePort || port > maxNodePort)
         .map(({ path, port }) => ({
           paths: [path],
           message: t`${port} is not a valid node port: use 30000 to 32767.`,
@@ -126,7 +131,7 @@ export const serviceRules: readonly Rule[] = [
     severity: 'error',
     title: 'Node port needs a different Service type',
     why: 'Only the types NodePort and LoadBalancer have them.',
-    docs: [serviceTemplate],
+    docs: [serviceTemplateSource],
     check(context) {
       const fixedPorts = readFixedNodePorts(context)
       const serviceType = read.string(context.values, serviceTypePath) || 'ClusterIP'
@@ -154,10 +159,10 @@ export const serviceRules: readonly Rule[] = [
     severity: 'error',
     title: 'The API port cannot be changed',
     why: 'The Service, probes and network policies of the chart all use 8443.',
-    docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', serviceTemplate],
+    docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', serviceTemplateSource],
     check({ values }) {
       const port = getAtPath(values, proxyPortPath)
-      if (port === undefined || port === null || port === 8443) return []
+      if (port === undefined || port === null || port === apiContainerPort) return []
       return [
         {
           paths: [proxyPortPath],
@@ -174,16 +179,17 @@ export const serviceRules: readonly Rule[] = [
     title: 'Control-plane Service is disabled',
     why: 'The control plane looks up this Service at startup, because it owns all synced objects. Without it, the control plane exits.',
     docs: ['loft-sh/vcluster pkg/util/servicecidr/servicecidr.go@v0.36.1'],
-    check: ({ values }) =>
-      read.switchAsString(values, serviceEnabledPath) === 'false'
-        ? [
-            {
-              paths: [serviceEnabledPath],
-              message: t`The Service of the control plane is disabled, so it will not start unless you create a Service with the name of the release.`,
-              fix: fix.safe(t`Enable the Service`, editValue.unset(serviceEnabledPath)),
-            },
-          ]
-        : [],
+    check({ values }) {
+      const isDisabled = read.switchAsString(values, serviceEnabledPath) === 'false'
+      if (!isDisabled) return []
+      return [
+        {
+          paths: [serviceEnabledPath],
+          message: t`The Service of the control plane is disabled, so it will not start unless you create a Service with the name of the release.`,
+          fix: fix.safe(t`Enable the Service`, editValue.unset(serviceEnabledPath)),
+        },
+      ]
+    },
     examples: { bad: [serviceExample({ enabled: false })], good: [{}] },
   },
 ]

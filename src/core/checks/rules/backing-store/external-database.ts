@@ -4,34 +4,20 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
+import { readExternalDataSource, usesExternalDatabase } from './database.ts'
 
 // These rules check the address of an external database that stores the state of the virtual cluster. The
 // address is either a "data source" (a connection string), or a "connector" that gets it from vCluster
-// Platform. kine is the component that connects the API server to the database. `parseDataSource` splits a
-// data source into its parts. Among them, `repaired` is the corrected text of a malformed one (or null), and
-// `withDatabase` returns the text with another database name.
+// Platform. kine is the component that connects the API server to the database.
 
 const connectorPath = [...paths.externalDatabase, 'connector']
 const startupSource = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
 const mysqlDriverSource = 'k3s-io/kine pkg/drivers/mysql/mysql.go@v0.13.14'
 const postgresDriverSource = 'k3s-io/kine pkg/drivers/pgsql/pgsql.go@v0.13.14'
 
-const usesExternalDatabase = ({ values }: RuleContext): boolean =>
-  read.isTrue(values, paths.externalDatabaseEnabled)
-/** Returns the data source, or an empty string if there is none or the external database is disabled. */
-const readDataSource = (context: RuleContext): string =>
-  usesExternalDatabase(context) ? read.string(context.values, paths.externalDataSource) : ''
-
-const databaseExample = (dataSource: string, otherSettings: JsonObject = {}): RuleExample =>
-  ruleExample.externalDatabase({ dataSource, ...otherSettings })
 const postgresUrl = 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full'
-const sqliteFileExample = (replicas: number): RuleExample =>
-  ruleExample.externalDatabase(
-    { dataSource: 'sqlite:///data/state.db' },
-    { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },
-  )
 
 export const externalDatabaseRules: readonly Rule[] = [
   {
@@ -44,19 +30,20 @@ export const externalDatabaseRules: readonly Rule[] = [
     docs: [
       'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
     ],
-    check: (context) =>
-      readDataSource(context) !== '' && read.string(context.values, connectorPath) !== ''
-        ? [
-            {
-              paths: [connectorPath, paths.externalDataSource],
-              message: t`The external database has both a data source and a connector.`,
-              fix: fix.toConfirm(t`Remove the connector`, editValue.unset(connectorPath)),
-            },
-          ]
-        : [],
+    check(context) {
+      const hasConnector = read.string(context.values, connectorPath) !== ''
+      if (readExternalDataSource(context) === '' || !hasConnector) return []
+      return [
+        {
+          paths: [connectorPath, paths.externalDataSource],
+          message: t`The external database has both a data source and a connector.`,
+          fix: fix.toConfirm(t`Remove the connector`, editValue.unset(connectorPath)),
+        },
+      ]
+    },
     examples: {
-      bad: [databaseExample(postgresUrl, { connector: 'main' })],
-      good: [databaseExample(postgresUrl), databaseExample('', { connector: 'main' })],
+      bad: [dataSourceExample(postgresUrl, { connector: 'main' })],
+      good: [dataSourceExample(postgresUrl), dataSourceExample('', { connector: 'main' })],
     },
   },
   {
@@ -67,18 +54,18 @@ export const externalDatabaseRules: readonly Rule[] = [
     title: 'No database address',
     why: 'The control plane needs a data source or a vCluster Platform connector. Otherwise it exits at startup.',
     docs: [startupSource],
-    check: (context) =>
-      usesExternalDatabase(context) &&
-      readDataSource(context) === '' &&
-      read.string(context.values, connectorPath) === ''
-        ? [
-            {
-              paths: [paths.externalDataSource, paths.externalDatabaseEnabled],
-              message: t`The external database is enabled, but has neither a data source nor a connector.`,
-            },
-          ]
-        : [],
-    examples: { bad: [databaseExample('')], good: [databaseExample(postgresUrl)] },
+    check(context) {
+      const hasAddress =
+        readExternalDataSource(context) !== '' || read.string(context.values, connectorPath) !== ''
+      if (!usesExternalDatabase(context) || hasAddress) return []
+      return [
+        {
+          paths: [paths.externalDataSource, paths.externalDatabaseEnabled],
+          message: t`The external database is enabled, but has neither a data source nor a connector.`,
+        },
+      ]
+    },
+    examples: { bad: [dataSourceExample('')], good: [dataSourceExample(postgresUrl)] },
   },
   {
     id: 'db-localhost',
@@ -88,7 +75,7 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'In the control-plane pod, localhost is the pod itself, where no database runs.',
     docs: [startupSource],
     check(context) {
-      const host = parseDataSource(readDataSource(context)).host
+      const host = parseDataSource(readExternalDataSource(context)).host
       if (host === null || !['localhost', '127.0.0.1', '::1'].includes(host)) return []
       // A proxy for the database, such as that of Cloud SQL, runs beside the control plane.
       const hasSidecar = ['sidecarContainers', 'initContainers'].some(
@@ -104,10 +91,10 @@ export const externalDatabaseRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        databaseExample('postgres://vc@localhost:5432/team'),
-        databaseExample('mysql://vc:x@tcp(127.0.0.1:3306)/team'),
+        dataSourceExample('postgres://vc@localhost:5432/team'),
+        dataSourceExample('mysql://vc:x@tcp(127.0.0.1:3306)/team'),
       ],
-      good: [databaseExample(postgresUrl)],
+      good: [dataSourceExample(postgresUrl)],
     },
   },
   {
@@ -119,8 +106,7 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'A MySQL address is not a URL: without tcp(...), host:port is read as a network name, and the control plane exits.',
     docs: [mysqlDriverSource],
     check(context) {
-      const text = readDataSource(context)
-      const parts = parseDataSource(text)
+      const parts = parseDataSource(readExternalDataSource(context))
       if (parts.scheme !== 'mysql' || parts.isWellFormed) return []
       const message = t`MySQL needs the form mysql://user:password@tcp(host:port)/database.`
       if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
@@ -134,13 +120,13 @@ export const externalDatabaseRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        databaseExample('mysql://vc:s3cret@db.example.com:3306/team_a'),
-        databaseExample('mysql://db.example.com'),
+        dataSourceExample('mysql://vc:s3cret@db.example.com:3306/team_a'),
+        dataSourceExample('mysql://db.example.com'),
       ],
       good: [
-        databaseExample('mysql://vc:s3cret@tcp(db.example.com:3306)/team_a'),
-        databaseExample('mysql://vc:s3cret@unix(/run/mysqld/mysqld.sock)/team_a'),
-        databaseExample('mysql://vc:s3cret@tcp(db.example.com:3306)/'),
+        dataSourceExample('mysql://vc:s3cret@tcp(db.example.com:3306)/team_a'),
+        dataSourceExample('mysql://vc:s3cret@unix(/run/mysqld/mysqld.sock)/team_a'),
+        dataSourceExample('mysql://vc:s3cret@tcp(db.example.com:3306)/'),
       ],
     },
   },
@@ -152,16 +138,17 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'For PostgreSQL, kine converts database names to lowercase, so it may use a different database.',
     docs: [postgresDriverSource],
     check(context) {
-      const { scheme, database: name, isWellFormed, withDatabase } = parseDataSource(readDataSource(context))
-      if (!scheme.startsWith('postgres') || !isWellFormed || name === '' || name === name.toLowerCase())
-        return []
-      const lowercaseEdit = editValue.set(paths.externalDataSource, withDatabase(name.toLowerCase()))
-      const message = t`kine changes the database name "${name}" to "${name.toLowerCase()}".`
+      const parts = parseDataSource(readExternalDataSource(context))
+      if (!parts.scheme.startsWith('postgres') || !parts.isWellFormed) return []
+      const lowercaseName = parts.database.toLowerCase()
+      if (parts.database === lowercaseName) return []
+      const lowercaseEdit = editValue.set(paths.externalDataSource, parts.withDatabase(lowercaseName))
+      const message = t`kine changes the database name "${parts.database}" to "${lowercaseName}".`
       return [{ paths: [paths.externalDataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) }]
     },
     examples: {
-      bad: [databaseExample('postgres://vc@db.example.com:5432/TeamA')],
-      good: [databaseExample(postgresUrl)],
+      bad: [dataSourceExample('postgres://vc@db.example.com:5432/TeamA')],
+      good: [dataSourceExample(postgresUrl)],
     },
   },
   {
@@ -172,28 +159,28 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'All virtual clusters without a database name share the database "kubernetes".',
     docs: [mysqlDriverSource, postgresDriverSource],
     check(context) {
-      const { isWellFormed, database: name, withDatabase, scheme } = parseDataSource(readDataSource(context))
-      if (!isWellFormed || scheme === 'sqlite' || name !== '') return []
-      const databaseName = context.release.name.replaceAll('-', '_')
+      const parts = parseDataSource(readExternalDataSource(context))
+      if (!parts.isWellFormed || parts.scheme === 'sqlite' || parts.database !== '') return []
+      const suggestedName = context.release.name.replaceAll('-', '_')
       const message = t`The data source has no database name, so "kubernetes" is used.`
       return [
         {
           paths: [paths.externalDataSource],
           message,
           fix: fix.safe(
-            t`Use the database ${databaseName}`,
-            editValue.set(paths.externalDataSource, withDatabase(databaseName)),
+            t`Use the database ${suggestedName}`,
+            editValue.set(paths.externalDataSource, parts.withDatabase(suggestedName)),
           ),
         },
       ]
     },
     examples: {
       bad: [
-        databaseExample('mysql://vc:s3cret@tcp(db.example.com:3306)/'),
-        databaseExample('postgres://vc:s3cret@db.example.com:5432'),
-        databaseExample('postgres://vc:s3cret@db.example.com:5432/?sslmode=require'),
+        dataSourceExample('mysql://vc:s3cret@tcp(db.example.com:3306)/'),
+        dataSourceExample('postgres://vc:s3cret@db.example.com:5432'),
+        dataSourceExample('postgres://vc:s3cret@db.example.com:5432/?sslmode=require'),
       ],
-      good: [databaseExample(postgresUrl)],
+      good: [dataSourceExample(postgresUrl)],
     },
   },
   {
@@ -205,7 +192,7 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'The data source must be a valid URL, or the control plane exits. Percent-encode /, ?, #, % and spaces in user name and password.',
     docs: [postgresDriverSource],
     check(context) {
-      const parts = parseDataSource(readDataSource(context))
+      const parts = parseDataSource(readExternalDataSource(context))
       if (!parts.scheme.startsWith('postgres') || parts.isWellFormed) return []
       const message = t`The PostgreSQL data source is not a valid URL: percent-encode special characters in user name and password.`
       if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
@@ -220,14 +207,14 @@ export const externalDatabaseRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        databaseExample('postgres://vc:p@ss/w#rd@db.example.com:5432/team'),
-        databaseExample('postgres://vc:100%@db.example.com:5432/team'),
-        databaseExample('postgres://'),
+        dataSourceExample('postgres://vc:p@ss/w#rd@db.example.com:5432/team'),
+        dataSourceExample('postgres://vc:100%@db.example.com:5432/team'),
+        dataSourceExample('postgres://'),
       ],
       good: [
-        databaseExample(postgresUrl),
-        databaseExample('postgres://vc:p%40ss@db.example.com:5432/team'),
-        databaseExample('postgres://vc:p@ss:1@db.example.com:5432/team'),
+        dataSourceExample(postgresUrl),
+        dataSourceExample('postgres://vc:p%40ss@db.example.com:5432/team'),
+        dataSourceExample('postgres://vc:p@ss:1@db.example.com:5432/team'),
       ],
     },
   },
@@ -240,9 +227,10 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'The data source must start with mysql:// or postgres://. Otherwise the control plane exits.',
     docs: ['k3s-io/kine pkg/drivers/factory.go@v0.16.4'],
     check(context) {
-      const text = readDataSource(context)
-      const { scheme } = parseDataSource(text)
-      if (text === '' || ['mysql', 'postgres', 'postgresql', 'sqlite'].includes(scheme)) return []
+      const dataSource = readExternalDataSource(context)
+      const { scheme } = parseDataSource(dataSource)
+      const isSupported = ['mysql', 'postgres', 'postgresql', 'sqlite'].includes(scheme)
+      if (dataSource === '' || isSupported) return []
       const message =
         scheme === ''
           ? t`The data source does not specify the type of database.`
@@ -251,12 +239,12 @@ export const externalDatabaseRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        databaseExample('vc:s3cret@tcp(db.example.com:3306)/team'),
-        databaseExample('mongodb://db.example.com/team'),
+        dataSourceExample('vc:s3cret@tcp(db.example.com:3306)/team'),
+        dataSourceExample('mongodb://db.example.com/team'),
       ],
       good: [
-        databaseExample(postgresUrl),
-        databaseExample('mysql://vc:s3cret@tcp(db.example.com:3306)/team'),
+        dataSourceExample(postgresUrl),
+        dataSourceExample('mysql://vc:s3cret@tcp(db.example.com:3306)/team'),
       ],
     },
   },
@@ -267,32 +255,44 @@ export const externalDatabaseRules: readonly Rule[] = [
     title: 'SQLite data is lost with the pod',
     why: 'Each replica gets its own file in its pod, normally without a persistent volume. vCluster does not reject this, because an external database does not count as SQLite.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.24.2'],
-    check(context) {
-      const { controlPlaneReplicas, controlPlaneKind } = context.topology
-      if (
-        !readDataSource(context).startsWith('sqlite://') ||
-        (controlPlaneReplicas <= 1 && controlPlaneKind !== 'Deployment')
-      )
-        return []
-      const message =
-        controlPlaneReplicas > 1
-          ? t`Each of the ${controlPlaneReplicas} replicas would keep its own SQLite file.`
-          : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
-      const edits = [editValue.unset(paths.externalDatabase), ...buildSingleReplicaEdits(context.values)]
-      return [
-        {
-          paths: [
-            paths.externalDataSource,
-            ...(controlPlaneReplicas > 1 ? [paths.controlPlaneReplicas] : []),
-          ],
-          message,
-          fix: fix.toConfirm(t`Use the embedded database with 1 replica`, ...edits),
-        },
-      ]
-    },
+    check: checkSqliteFile,
     examples: {
-      bad: [databaseExample('sqlite:///data/state.db'), sqliteFileExample(2)],
-      good: [databaseExample(postgresUrl), sqliteFileExample(1)],
+      bad: [dataSourceExample('sqlite:///data/state.db'), sqliteFileExample(2)],
+      good: [dataSourceExample(postgresUrl), sqliteFileExample(1)],
     },
   },
 ]
+
+/** A SQLite file is safe only with a single replica that has a persistent volume. */
+function checkSqliteFile(context: RuleContext): readonly RawFinding[] {
+  if (!readExternalDataSource(context).startsWith('sqlite://')) return []
+  const { controlPlaneReplicas, controlPlaneKind } = context.topology
+  const hasSeveralReplicas = controlPlaneReplicas > 1
+  // The chart renders a StatefulSet if it claims a volume, so a Deployment has no claim.
+  const lacksVolumeClaim = controlPlaneKind === 'Deployment'
+  if (!hasSeveralReplicas && !lacksVolumeClaim) return []
+  const message = hasSeveralReplicas
+    ? t`Each of the ${controlPlaneReplicas} replicas would keep its own SQLite file.`
+    : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
+  const edits = [editValue.unset(paths.externalDatabase), ...buildSingleReplicaEdits(context.values)]
+  return [
+    {
+      paths: hasSeveralReplicas
+        ? [paths.externalDataSource, paths.controlPlaneReplicas]
+        : [paths.externalDataSource],
+      message,
+      fix: fix.toConfirm(t`Use the embedded database with 1 replica`, ...edits),
+    },
+  ]
+}
+
+function dataSourceExample(dataSource: string, otherSettings: JsonObject = {}): RuleExample {
+  return ruleExample.externalDatabase({ dataSource, ...otherSettings })
+}
+
+function sqliteFileExample(replicas: number): RuleExample {
+  return ruleExample.externalDatabase(
+    { dataSource: 'sqlite:///data/state.db' },
+    { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },
+  )
+}

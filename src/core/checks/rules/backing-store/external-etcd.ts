@@ -1,62 +1,46 @@
 import { t } from '../../../../i18n/index.ts'
 import { adviseVersion, supportFactsDate } from '../../../chart/facts/support.ts'
 import {
-  etcdClientFilePaths as tls,
+  etcdClientFilePaths,
   etcdClientVolume,
   findMountFolder,
   setEtcdClientMount,
 } from '../../../cluster/topology/etcd-client.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { isFileMounted } from '../../../cluster/topology/volumes.ts'
-import type { JsonObject } from '../../../text/json.ts'
+import type { Path, JsonObject } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
+import type { Edit } from '../../../config.ts'
 
 // These rules check the endpoint and the certificates of an external etcd, which the user runs and the chart
 // does not deploy.
 
+/** A certificate file in the container of the control plane, and the setting that names it. */
+interface CertificateFile {
+  readonly settingPath: Path
+  /** This is empty if the setting has no value. */
+  readonly filePath: string
+}
+
 const endpointPath = [...paths.externalEtcd, 'endpoint']
-/** The settings `caFile`, `certFile` and `keyFile`. The default file names are in the same order. */
-const tlsFilePaths = tls
-const defaultFileNames = ['ca.crt', 'tls.crt', 'tls.key']
 const docs = ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'loft-sh/vcluster pkg/etcd/util.go@v0.36.1']
 
-const usesExternalEtcd = ({ values }: RuleContext): boolean => read.isTrue(values, paths.externalEtcdEnabled)
-const readEndpoint = (context: RuleContext): string =>
-  usesExternalEtcd(context) ? read.string(context.values, endpointPath) : ''
-
-/**
- * Builds a fix that mounts a Secret in the folder of the first unmounted certificate file. The paths of the
- * other files are changed to that folder, and keep their file names.
- */
-function buildMountFix(context: RuleContext, unmountedFiles: readonly string[]): Pick<RawFinding, 'fix'> {
-  const { values, release } = context
-  const files = tlsFilePaths.map((path) => read.string(values, path))
-  // `setEtcdClientMount` changes nothing: it returns the new list of mounts, if the folder can be mounted.
-  const candidateFolders = [...unmountedFiles, ...files].map(findMountFolder)
-  const folder =
-    candidateFolders.find((candidate) => candidate !== null && setEtcdClientMount(values, candidate)) ??
-    '/etc/etcd-client'
-  const mounts = setEtcdClientMount(values, folder)
-  if (!mounts) return {}
-  const hasVolume = read
-    .list(values, paths.addVolumes)
-    .some((volume) => read.string(volume, ['name']) === etcdClientVolume)
-  const secret = { name: etcdClientVolume, secret: { secretName: `${release.name}-etcd-client` } }
-  const edits = [
-    ...(hasVolume ? [] : [editList.append(context, paths.addVolumes, secret)]),
-    editValue.set(paths.addVolumeMounts, mounts),
-    ...tlsFilePaths.map((path, index) => {
-      const fileName = files[index]?.split('/').at(-1) || defaultFileNames[index]
-      return editValue.set(path, `${folder}/${fileName}`)
-    }),
-  ]
-  return {
-    fix: fix.toConfirm(hasVolume ? t`Mount all 3 files in ${folder}` : t`Mount them from a Secret`, ...edits),
-  }
+const defaultMountFolder = '/etc/etcd-client'
+const defaultFileNamesBySetting: Readonly<Record<string, string>> = {
+  caFile: 'ca.crt',
+  certFile: 'tls.crt',
+  keyFile: 'tls.key',
 }
+
+/** Matches a scheme, such as `http://`. */
+const schemePattern = /^[a-z][a-z0-9+.-]*:\/\//i
+/** Matches `localhost:2379`, `127.0.0.1` and `[::1]:2379`. */
+const localhostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:|$)/
+/** Matches a Service in the namespace kube-system, such as `etcd.kube-system.svc:2379`. */
+const kubeSystemServicePattern = /\.kube-system(\.svc|[.:]|$)/
 
 const completeSettings = {
   endpoint: 'etcd-client.etcd.svc:2379',
@@ -72,11 +56,6 @@ const mountedCertificates = {
     addVolumeMounts: [{ name: 'etcd-client', mountPath: '/etc/etcd-client', readOnly: true }],
   },
 }
-const externalEtcdExample = (
-  settings: JsonObject,
-  statefulSet: JsonObject = mountedCertificates,
-): RuleExample =>
-  ruleExample.storeAndStatefulSet({ etcd: { external: { enabled: true, ...settings } } }, statefulSet)
 
 export const externalEtcdRules: readonly Rule[] = [
   {
@@ -87,15 +66,11 @@ export const externalEtcdRules: readonly Rule[] = [
     title: 'This etcd is not managed by vCluster',
     why: 'The usual recommendations for etcd apply: 3 or 5 members on SSDs, and regular snapshots.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
-    check: (context) =>
-      usesExternalEtcd(context)
-        ? [
-            {
-              paths: [paths.externalEtcdEnabled],
-              message: t`You are responsible for the members, volumes and backups of this etcd.`,
-            },
-          ]
-        : [],
+    check(context) {
+      if (!usesExternalEtcd(context)) return []
+      const message = t`You are responsible for the members, volumes and backups of this etcd.`
+      return [{ paths: [paths.externalEtcdEnabled], message }]
+    },
     examples: { bad: [externalEtcdExample(completeSettings)], good: [{}] },
   },
   {
@@ -107,15 +82,11 @@ export const externalEtcdRules: readonly Rule[] = [
     title: 'No etcd endpoint',
     why: 'Without an endpoint, the address is just "https://", and the control plane exits.',
     docs,
-    check: (context) =>
-      usesExternalEtcd(context) && readEndpoint(context) === ''
-        ? [
-            {
-              paths: [endpointPath, paths.externalEtcdEnabled],
-              message: t`External etcd needs an endpoint: host and port.`,
-            },
-          ]
-        : [],
+    check(context) {
+      if (!usesExternalEtcd(context) || readEndpoint(context) !== '') return []
+      const message = t`External etcd needs an endpoint: host and port.`
+      return [{ paths: [endpointPath, paths.externalEtcdEnabled], message }]
+    },
     examples: {
       bad: [externalEtcdExample({ ...completeSettings, endpoint: '' })],
       good: [externalEtcdExample(completeSettings)],
@@ -130,15 +101,11 @@ export const externalEtcdRules: readonly Rule[] = [
     title: 'Only one etcd endpoint is supported',
     why: 'The whole text is used as one address. Use a single DNS name for all members.',
     docs,
-    check: (context) =>
-      readEndpoint(context).includes(',')
-        ? [
-            {
-              paths: [endpointPath],
-              message: t`The endpoint is a list, but vCluster supports only one address.`,
-            },
-          ]
-        : [],
+    check(context) {
+      if (!readEndpoint(context).includes(',')) return []
+      const message = t`The endpoint is a list, but vCluster supports only one address.`
+      return [{ paths: [endpointPath], message }]
+    },
     examples: {
       bad: [externalEtcdExample({ ...completeSettings, endpoint: 'a:2379,b:2379' })],
       good: [externalEtcdExample(completeSettings)],
@@ -154,17 +121,12 @@ export const externalEtcdRules: readonly Rule[] = [
     why: 'The control plane always connects with https. Any other scheme results in an invalid address.',
     docs: [...docs, 'loft-sh/vcluster pkg/etcd/client.go@v0.36.1'],
     check(context) {
-      const address = readEndpoint(context)
-      const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(address)?.[0]
+      const endpoint = readEndpoint(context)
+      const scheme = schemePattern.exec(endpoint)?.[0]
       if (scheme === undefined || scheme === 'https://') return []
       const message = t`The endpoint starts with ${scheme}, but the control plane always uses https.`
-      return [
-        {
-          paths: [endpointPath],
-          message,
-          fix: fix.safe(t`Remove ${scheme}`, editValue.set(endpointPath, address.slice(scheme.length))),
-        },
-      ]
+      const removeSchemeEdit = editValue.set(endpointPath, endpoint.slice(scheme.length))
+      return [{ paths: [endpointPath], message, fix: fix.safe(t`Remove ${scheme}`, removeSchemeEdit) }]
     },
     examples: {
       bad: [externalEtcdExample({ ...completeSettings, endpoint: 'http://etcd:2379' })],
@@ -182,19 +144,7 @@ export const externalEtcdRules: readonly Rule[] = [
     title: 'Missing certificates for etcd',
     why: 'The control plane needs the CA, a certificate and its key as files in its container. Mount them from a volume: there is no setting for a Secret.',
     docs,
-    check(context) {
-      if (!usesExternalEtcd(context)) return []
-      const unmountedPaths = tlsFilePaths.filter(
-        (path) => !isFileMounted(context.values, read.string(context.values, path)),
-      )
-      if (unmountedPaths.length === 0) return []
-      const files = unmountedPaths.map((path) => read.string(context.values, path))
-      const names = unmountedPaths.map((path) => path.at(-1)).join(', ')
-      const message = files.includes('')
-        ? t`External etcd needs ${names} in the control-plane container.`
-        : t`No volume of the control plane is mounted at the path in ${names}.`
-      return [{ paths: unmountedPaths, message, ...buildMountFix(context, files) }]
-    },
+    check: checkCertificatesAreMounted,
     examples: {
       bad: [
         externalEtcdExample({ endpoint: completeSettings.endpoint }, {}),
@@ -213,16 +163,12 @@ export const externalEtcdRules: readonly Rule[] = [
     why: 'They all use the same key prefix, so each virtual cluster needs its own etcd.',
     docs: [...docs, 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],
     check(context) {
-      const host = readEndpoint(context).replace(/^https:\/\//, '')
-      const isLocalhost = /^(localhost|127\.0\.0\.1|\[::1\])(:|$)/.test(host)
-      const isInKubeSystem = /\.kube-system(\.svc|[.:]|$)/.test(host)
-      if (!isLocalhost && !isInKubeSystem) return []
-      return [
-        {
-          paths: [endpointPath],
-          message: t`${host} looks like the etcd of the host cluster.`,
-        },
-      ]
+      // The values cannot show whether another virtual cluster uses this etcd, so the rule recognises only
+      // the etcd of the host cluster.
+      const address = readEndpoint(context).replace(/^https:\/\//, '')
+      const looksLikeHostEtcd = localhostPattern.test(address) || kubeSystemServicePattern.test(address)
+      if (!looksLikeHostEtcd) return []
+      return [{ paths: [endpointPath], message: t`${address} looks like the etcd of the host cluster.` }]
     },
     examples: {
       bad: [externalEtcdExample({ ...completeSettings, endpoint: 'etcd.kube-system.svc:2379' })],
@@ -237,27 +183,7 @@ export const externalEtcdRules: readonly Rule[] = [
     title: 'External etcd needs vCluster 0.25 or later',
     why: 'Earlier charts reject this setting. What older documentation calls external etcd is the etcd that the chart deploys.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.25.0'],
-    check({ values, overrides, topology, today = supportFactsDate }) {
-      if (getAtPath(values, paths.externalEtcd) === undefined) return []
-      const removeFix = fix.toConfirm(t`Remove external etcd`, editValue.unset(paths.externalEtcd))
-      const deployEtcdFix = fix.toConfirm(
-        t`Use deployed etcd`,
-        editValue.unset(paths.externalEtcd),
-        editValue.set(paths.deployedEtcdEnabled, true),
-      )
-      const chart = adviseVersion({ today }).minor
-      const upgradeFix = { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } as const
-      const message = t`This chart has no backingStore.etcd.external, so Helm rejects the file.`
-      const hasAllCertificates = tlsFilePaths.every((path) => read.string(overrides, path) !== '')
-      return [
-        {
-          paths: [paths.externalEtcd],
-          message,
-          fix: topology.enabledStores.length > 0 ? removeFix : deployEtcdFix,
-          ...(hasAllCertificates ? { alternatives: [upgradeFix] } : {}),
-        },
-      ]
-    },
+    check: checkExternalEtcdOnOldChart,
     examples: {
       bad: [
         externalEtcdExample({ endpoint: completeSettings.endpoint }, {}),
@@ -270,3 +196,113 @@ export const externalEtcdRules: readonly Rule[] = [
     },
   },
 ]
+
+function usesExternalEtcd({ values }: RuleContext): boolean {
+  return read.isTrue(values, paths.externalEtcdEnabled)
+}
+
+/** Returns an empty string if there is no endpoint, or if external etcd is disabled. */
+function readEndpoint(context: RuleContext): string {
+  return usesExternalEtcd(context) ? read.string(context.values, endpointPath) : ''
+}
+
+/** Lists the CA, the certificate and the key. */
+function listCertificateFiles(values: JsonObject): readonly CertificateFile[] {
+  return etcdClientFilePaths.map((settingPath) => ({
+    settingPath,
+    filePath: read.string(values, settingPath),
+  }))
+}
+
+function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[] {
+  if (!usesExternalEtcd(context)) return []
+  const { values } = context
+  const unmountedFiles = listCertificateFiles(values).filter(
+    ({ filePath }) => !isFileMounted(values, filePath),
+  )
+  if (unmountedFiles.length === 0) return []
+  const settingPaths = unmountedFiles.map(({ settingPath }) => settingPath)
+  const settingNames = settingPaths.map((path) => path.at(-1)).join(', ')
+  const hasEmptySetting = unmountedFiles.some(({ filePath }) => filePath === '')
+  const message = hasEmptySetting
+    ? t`External etcd needs ${settingNames} in the control-plane container.`
+    : t`No volume of the control plane is mounted at the path in ${settingNames}.`
+  const finding = { paths: settingPaths, message }
+  const mountFix = buildMountFix(context, chooseMountFolder(values, unmountedFiles))
+  return [mountFix ? { ...finding, fix: mountFix } : finding]
+}
+
+/**
+ * Returns the first folder of a certificate file at which a Secret can be mounted, preferring the unmounted
+ * files. Without such a folder, returns the default folder.
+ */
+function chooseMountFolder(values: JsonObject, unmountedFiles: readonly CertificateFile[]): string {
+  for (const { filePath } of [...unmountedFiles, ...listCertificateFiles(values)]) {
+    const folder = findMountFolder(filePath)
+    if (folder === null) continue
+    const canMount = setEtcdClientMount(values, folder) !== null
+    if (canMount) return folder
+  }
+  return defaultMountFolder
+}
+
+/**
+ * Builds a fix that mounts a Secret at the folder, and points all three file settings to that folder. Returns
+ * null if the Secret cannot be mounted there.
+ */
+function buildMountFix(context: RuleContext, folder: string): Fix | null {
+  const { values, release } = context
+  const newMounts = setEtcdClientMount(values, folder)
+  if (!newMounts) return null
+  const mountEdits = [
+    editValue.set(paths.addVolumeMounts, newMounts),
+    ...listCertificateFiles(values).map((file) => buildMoveFileEdit(file, folder)),
+  ]
+  const hasVolume = read
+    .list(values, paths.addVolumes)
+    .some((volume) => read.string(volume, ['name']) === etcdClientVolume)
+  if (hasVolume) return fix.toConfirm(t`Mount all 3 files in ${folder}`, ...mountEdits)
+
+  const secretVolume = { name: etcdClientVolume, secret: { secretName: `${release.name}-etcd-client` } }
+  const addVolumeEdit = editList.append(context, paths.addVolumes, secretVolume)
+  return fix.toConfirm(t`Mount them from a Secret`, addVolumeEdit, ...mountEdits)
+}
+
+/** The file keeps its name, or gets the default name if it has none. */
+function buildMoveFileEdit({ settingPath, filePath }: CertificateFile, folder: string): Edit {
+  const settingName = settingPath.at(-1) ?? ''
+  const fileName = filePath.split('/').at(-1) || defaultFileNamesBySetting[settingName]
+  return editValue.set(settingPath, `${folder}/${fileName}`)
+}
+
+function checkExternalEtcdOnOldChart(context: RuleContext): readonly RawFinding[] {
+  const { values, overrides, topology, today = supportFactsDate } = context
+  if (getAtPath(values, paths.externalEtcd) === undefined) return []
+  const removeEdit = editValue.unset(paths.externalEtcd)
+  const hasOtherStore = topology.enabledStores.length > 0
+  const finding = {
+    paths: [paths.externalEtcd],
+    message: t`This chart has no backingStore.etcd.external, so Helm rejects the file.`,
+    fix: hasOtherStore
+      ? fix.toConfirm(t`Remove external etcd`, removeEdit)
+      : fix.toConfirm(t`Use deployed etcd`, removeEdit, editValue.set(paths.deployedEtcdEnabled, true)),
+  }
+  // A later chart helps only if the certificates are set, because external etcd does not work without them.
+  const hasAllCertificates = listCertificateFiles(overrides).every(({ filePath }) => filePath !== '')
+  if (!hasAllCertificates) return [finding]
+
+  const advisedVersion = adviseVersion({ today }).minor
+  const switchChartFix: Fix = {
+    kind: 'confirm',
+    title: t`Use vCluster ${advisedVersion}`,
+    patch: { chart: advisedVersion },
+  }
+  return [{ ...finding, alternatives: [switchChartFix] }]
+}
+
+function externalEtcdExample(
+  settings: JsonObject,
+  statefulSet: JsonObject = mountedCertificates,
+): RuleExample {
+  return ruleExample.storeAndStatefulSet({ etcd: { external: { enabled: true, ...settings } } }, statefulSet)
+}

@@ -6,12 +6,14 @@ import {
   hasDefect,
 } from '../../../chart/facts/defects.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
-import type { RawFinding, Rule } from '../../engine/rule.ts'
+import type { RuleContext, RawFinding, Rule } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { appendFixedReleases } from '../../engine/wording.ts'
 
 // These rules warn about known bugs in the chosen vCluster release. The bugs are listed in
 // `core/chart/facts/defects.ts`.
+
+type TriggeredDefect = ReturnType<typeof findTriggeredDefects>[number]
 
 const runtimeClassSync = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
 const buildApiKeyOverrides = (namespace: string) => ({ external: { platform: { apiKey: { namespace } } } })
@@ -23,30 +25,15 @@ export const versionDefectRule: Rule = {
   severity: 'warning',
   title: 'Known defect of this version',
   why: 'This release of vCluster has a bug that affects these settings or this host cluster. A later release fixes it.',
+  // A defect has no `warning` if the values do not reveal it, or if it has a rule of its own.
   docs: Object.values(defects).flatMap((defect) =>
     'warning' in defect ? [`loft-sh/vcluster ${defect.source}`] : [],
   ),
   check(context) {
     const { catalog, values, cluster, release } = context
     const clusterFacts = { kubeVersion: cluster.kubeVersion, namespace: release.namespace }
-    return findTriggeredDefects(catalog.chartVersion, values, clusterFacts).map((defect): RawFinding => {
-      // `path` is the setting that triggers the bug. Without one, the finding points to the chart version. If
-      // the workaround is to add an item to a list in the values, `listAddition` names both.
-      const { title, workaround, path, add: listAddition } = defect.warning
-      return {
-        ...(path === undefined ? { paths: [], configField: 'chart' } : { paths: [splitDottedPath(path)] }),
-        message: appendFixedReleases(
-          `${translate(title)}. ${translate(workaround)}`,
-          ...listNewerFixedReleases(catalog.chartVersion, defect),
-        ),
-        ...(listAddition && {
-          fix: fix.toConfirm(
-            t`Add it to ${listAddition.list}`,
-            editList.append(context, splitDottedPath(listAddition.list), listAddition.item),
-          ),
-        }),
-      }
-    })
+    const triggeredDefects = findTriggeredDefects(catalog.chartVersion, values, clusterFacts)
+    return triggeredDefects.map((defect) => buildDefectFinding(context, defect))
   },
   examples: {
     bad: [
@@ -88,4 +75,24 @@ export const certificatesNotRenewedRule: Rule = {
     return [{ paths: [], configField: 'chart', message }]
   },
   examples: { bad: [{ chart: '0.26' }, { chart: '0.30' }], good: [{ chart: '0.31' }] },
+}
+
+function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawFinding {
+  const { warning } = defect
+  const versionsWithFix = listNewerFixedReleases(context.catalog.chartVersion, defect)
+  const message = appendFixedReleases(
+    `${translate(warning.title)}. ${translate(warning.workaround)}`,
+    ...versionsWithFix,
+  )
+  // If no setting triggers the defect, the finding is shown at the form field for the chart version.
+  const finding: RawFinding =
+    warning.path === undefined
+      ? { paths: [], configField: 'chart', message }
+      : { paths: [splitDottedPath(warning.path)], message }
+
+  // Some workarounds add an item to a list in the values, which a fix can do.
+  const listAddition = warning.add
+  if (!listAddition) return finding
+  const appendEdit = editList.append(context, splitDottedPath(listAddition.list), listAddition.item)
+  return { ...finding, fix: fix.toConfirm(t`Add it to ${listAddition.list}`, appendEdit) }
 }

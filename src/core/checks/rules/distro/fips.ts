@@ -10,53 +10,72 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // If the control plane uses the FIPS image of vCluster, this rule checks that Kubernetes, CoreDNS and etcd
-// are FIPS builds too. `deploymentMode` is set only for Standalone and the Docker driver, which have no host
-// cluster.
+// are FIPS builds too.
 
 const embeddedDnsPath = [...paths.coredns, 'embedded']
-const etcdSetting = 'controlPlane.backingStore.etcd'
+const etcdImagePath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image')
+const embeddedEtcdEnabledPath = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
 
-/**
- * Checks whether the virtual cluster has its own nodes (private nodes, Standalone or Docker) instead of those
- * of a host cluster.
- */
-const hasDedicatedNodes = ({ values, deploymentMode }: RuleContext): boolean =>
-  Boolean(deploymentMode) || read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-
-const reportFipsUnavailable = (message: string): readonly RawFinding[] => [
+export const fipsRules: readonly Rule[] = [
   {
-    paths: [fipsImagePath],
-    message,
-    fix: fix.toConfirm(t`Use the usual image`, editValue.unset(fipsImagePath)),
+    id: 'fips-incomplete',
+    alsoInDeploymentModes: ['standalone'],
+    severity: 'warning',
+    title: 'A component is not a FIPS build',
+    why: 'The FIPS image of vCluster covers only the control plane itself. Kubernetes, CoreDNS and deployed etcd have images of their own.',
+    docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/fips.mdx'],
+    check(context) {
+      if (!usesFips(context.values)) return []
+      return [...checkKubernetesImage(context), ...checkCorednsImage(context), ...checkEtcdImage(context)]
+    },
+    examples: {
+      bad: [
+        fipsExample({ distro: {} }),
+        fipsExample({ distro: {} }, '0.28'),
+        fipsExample({ coredns: {} }),
+        fipsExample({ backingStore: { etcd: { deploy: { enabled: true } } } }),
+      ],
+      good: [{}, fipsExample()],
+    },
   },
 ]
 
 function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
-  const { values, overrides, catalog, chartMinor, deploymentMode } = context
+  const { values, overrides, catalog, chartMinor } = context
   const distro = resolveDistro(values, chartMinor)
-  if (distro !== 'k8s') return reportFipsUnavailable(t`Only the k8s distribution has FIPS images.`)
-  if (hasDedicatedNodes(context) && chartMinor < fipsTagsSince)
-    return reportFipsUnavailable(t`FIPS on private nodes and Standalone needs vCluster 0.31 or later.`)
-  const missingImages = deploymentMode ? [] : listMissingFipsSettings(overrides, catalog.defaults, chartMinor)
-  if (missingImages.length === 0) return []
+  if (distro !== 'k8s') return [buildNoFipsImageFinding(t`Only the k8s distribution has FIPS images.`)]
+  const hasFipsTags = chartMinor >= fipsTagsSince
+  if (hasOwnNodes(context) && !hasFipsTags) {
+    return [buildNoFipsImageFinding(t`FIPS on private nodes and Standalone needs vCluster 0.31 or later.`)]
+  }
+  // The image settings are for the pod of the control plane, which exists only on a host cluster.
+  if (!hasHostCluster(context)) return []
+  const missingSettings = listMissingFipsSettings(overrides, catalog.defaults, chartMinor)
+  if (missingSettings.length === 0) return []
+  const edits = missingSettings.map(({ path, value = '' }) => editValue.set(path, value))
   return [
     {
-      paths: [...missingImages.map(({ path }) => path), fipsImagePath],
+      paths: [...missingSettings.map(({ path }) => path), fipsImagePath],
       message: t`The Kubernetes image is not a FIPS build.`,
-      fix: fix.toConfirm(
-        t`Use the FIPS image`,
-        ...missingImages.map(({ path, value = '' }) => editValue.set(path, value)),
-      ),
+      fix: fix.toConfirm(t`Use the FIPS image`, ...edits),
     },
   ]
+}
+
+function buildNoFipsImageFinding(message: string): RawFinding {
+  return {
+    paths: [fipsImagePath],
+    message,
+    fix: fix.toConfirm(t`Use the usual image`, editValue.unset(fipsImagePath)),
+  }
 }
 
 function checkCorednsImage(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const hasFipsImage = read.string(values, [...paths.coredns, 'deployment', 'image']).includes('fips')
   const isDisabled = read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false'
-  if (hasDedicatedNodes(context) || hasFipsImage || isDisabled || read.isTrue(values, embeddedDnsPath))
-    return []
+  const isEmbedded = read.isTrue(values, embeddedDnsPath)
+  if (hasOwnNodes(context) || hasFipsImage || isDisabled || isEmbedded) return []
   return [
     {
       paths: [fipsImagePath, embeddedDnsPath],
@@ -71,51 +90,38 @@ function checkCorednsImage(context: RuleContext): readonly RawFinding[] {
  * instead.
  */
 function checkEtcdImage({ values, topology, runningCluster }: RuleContext): readonly RawFinding[] {
-  const image = read.object(values, splitDottedPath(`${etcdSetting}.deploy.statefulSet.image`))
-  if (topology.store !== 'deployed-etcd' || JSON.stringify(image).includes('fips')) return []
-  const edits = [
-    editValue.unset(paths.deployedEtcdEnabled),
-    editValue.set(splitDottedPath(`${etcdSetting}.embedded.enabled`), true),
-  ]
-  return [
-    {
-      paths: [fipsImagePath, paths.deployedEtcdEnabled],
-      message: t`The image of deployed etcd is not a FIPS build. Use embedded etcd, or set a FIPS image for etcd.`,
-      ...(!runningCluster && { fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }),
-    },
-  ]
+  if (topology.store !== 'deployed-etcd') return []
+  // "fips" may be in any part of the image: its registry, its repository or its tag.
+  const imageSettingsText = JSON.stringify(read.object(values, etcdImagePath))
+  if (imageSettingsText.includes('fips')) return []
+  const finding = {
+    paths: [fipsImagePath, paths.deployedEtcdEnabled],
+    message: t`The image of deployed etcd is not a FIPS build. Use embedded etcd, or set a FIPS image for etcd.`,
+  }
+  // Switching the store is offered only before the first installation.
+  if (runningCluster) return [finding]
+  const edits = [editValue.unset(paths.deployedEtcdEnabled), editValue.set(embeddedEtcdEnabledPath, true)]
+  return [{ ...finding, fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }]
 }
 
-const fipsExample = (settings: JsonObject = {}, chart = '0.36'): RuleExample => ({
-  chart,
-  ...ruleExample.controlPlane({
-    statefulSet: { image: { repository: fipsRepository } },
-    distro: { k8s: { image: { tag: 'v1.35.0-fips' } } },
-    coredns: { embedded: true },
-    ...settings,
-  }),
-})
+/** A deployment mode is set only for Standalone and the Docker driver, which have no host cluster. */
+function hasHostCluster({ deploymentMode }: RuleContext): boolean {
+  return !deploymentMode
+}
 
-export const fipsRules: readonly Rule[] = [
-  {
-    id: 'fips-incomplete',
-    alsoInDeploymentModes: ['standalone'],
-    severity: 'warning',
-    title: 'A component is not a FIPS build',
-    why: 'The FIPS image of vCluster covers only the control plane itself. Kubernetes, CoreDNS and deployed etcd have images of their own.',
-    docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/fips.mdx'],
-    check: (context) =>
-      usesFips(context.values)
-        ? [checkKubernetesImage, checkCorednsImage, checkEtcdImage].flatMap((check) => check(context))
-        : [],
-    examples: {
-      bad: [
-        fipsExample({ distro: {} }),
-        fipsExample({ distro: {} }, '0.28'),
-        fipsExample({ coredns: {} }),
-        fipsExample({ backingStore: { etcd: { deploy: { enabled: true } } } }),
-      ],
-      good: [{}, fipsExample()],
-    },
-  },
-]
+/** Checks whether the virtual cluster has nodes of its own, instead of sharing those of a host cluster. */
+function hasOwnNodes(context: RuleContext): boolean {
+  return !hasHostCluster(context) || read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
+}
+
+function fipsExample(settings: JsonObject = {}, chart = '0.36'): RuleExample {
+  return {
+    chart,
+    ...ruleExample.controlPlane({
+      statefulSet: { image: { repository: fipsRepository } },
+      distro: { k8s: { image: { tag: 'v1.35.0-fips' } } },
+      coredns: { embedded: true },
+      ...settings,
+    }),
+  }
+}

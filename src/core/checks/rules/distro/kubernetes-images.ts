@@ -10,23 +10,35 @@ export const k8sVersionPath = [...paths.k8sDistro, 'version']
 export const k8sImageTagPath = [...paths.k8sDistro, 'image', 'tag']
 
 /** The chart template that the rules cite as their source. */
-export const initContainersTemplate = 'loft-sh/vcluster chart/templates/_init-containers.tpl@v0.24.2, v0.36.1'
+export const initContainersSource = 'loft-sh/vcluster chart/templates/_init-containers.tpl@v0.24.2, v0.36.1'
+
+/** A Kubernetes version for which the chart has an image. */
+interface KubernetesImage {
+  /** For example `1.35`. */
+  readonly kubeVersion: string
+  /** For example `v1.35.0`. */
+  readonly tag: string
+}
+
+/** Lists the Kubernetes versions for which the chart has images, newest first. */
+export function listKubernetesImageTags(catalog: Catalog): readonly KubernetesImage[] {
+  const imagesByProgram = catalog.kubernetesVersionSupport
+  // Charts up to 0.24 have an image for each component, so the image of the API server stands for all.
+  const imagesByVersion = imagesByProgram['k8s'] ?? imagesByProgram['k8sApiServer'] ?? {}
+  return Object.entries(imagesByVersion)
+    .map(([kubeVersion, image]) => ({ kubeVersion, tag: image.slice(image.lastIndexOf(':') + 1) }))
+    .toSorted((a, b) => parseKubeMinor(b.kubeVersion) - parseKubeMinor(a.kubeVersion))
+}
+
+/** Returns the tag of the chart's image for a Kubernetes minor version, such as `v1.35.0` for 35. */
+export function findKubernetesImageTag(catalog: Catalog, kubeMinor: number | null): string | undefined {
+  return listKubernetesImageTags(catalog).find((image) => parseKubeMinor(image.kubeVersion) === kubeMinor)
+    ?.tag
+}
 
 /** Returns 35 for `1.35`. */
-const toNumber = (minor: string): number => Number(minor.slice('1.'.length))
-
-/**
- * Lists the Kubernetes versions for which the chart has images, newest first, such as
- * `{ minor: '1.35', tag: 'v1.35.0' }`.
- */
-export function listKubernetesImageTags(
-  catalog: Catalog,
-): readonly { readonly minor: string; readonly tag: string }[] {
-  const support = catalog.kubernetesVersionSupport
-  const images = support['k8s'] ?? support['k8sApiServer'] ?? {}
-  return Object.entries(images)
-    .map(([minor, image]) => ({ minor, tag: image.slice(image.lastIndexOf(':') + 1) }))
-    .toSorted((a, b) => toNumber(b.minor) - toNumber(a.minor))
+function parseKubeMinor(kubeVersion: string): number {
+  return Number(kubeVersion.slice('1.'.length))
 }
 
 /** Builds a rule example with these settings under `controlPlane.distro.k8s`. */

@@ -3,98 +3,44 @@ import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { hasDigest } from '../../../text/formats/formats.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import type { Path } from '../../../text/json.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
-  k8sImageTagPath,
+  findKubernetesImageTag,
+  initContainersSource,
   k8sDistroExample,
-  listKubernetesImageTags,
-  initContainersTemplate,
+  k8sImageTagPath,
   k8sVersionPath,
+  listKubernetesImageTags,
 } from './kubernetes-images.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the image tags that select the Kubernetes version of the virtual cluster. Up to chart
-// 0.24, each component has its own image; later charts have one image for all. `minor` in the context is the
-// chart version: 25 for 0.25.
+// 0.24, each component has its own image; later charts have one image for all. The setting `version` is
+// another way to set the tag.
 
-const buildComponentTagPath = (name: string): Path => [...paths.k8sDistro, name, 'image', 'tag']
+/** A setting that contains an image tag. */
+interface TagSetting {
+  readonly path: Path
+  /** The section with the `registry` and the `repository` of the image that gets the tag. */
+  readonly imagePath: Path
+}
+
+const firstSingleImageChartMinor = 25
 const apiServerTagPath = buildComponentTagPath('apiServer')
 const otherComponents = ['controllerManager', 'scheduler']
-const fullVersionPattern = /^v1\.\d+\.\d+$/
-const hasSingleImage = (minor: number): boolean => minor >= 25
 
-/** Checks whether the tag at this path belongs to a custom image, which can have any tags. */
-function isCustomImage({ values, catalog }: RuleContext, path: Path): boolean {
-  if (read.string(values, splitDottedPath('controlPlane.advanced.defaultImageRegistry')) !== '') return true
-  return ['registry', 'repository'].some((key) => {
-    const settingPath = [...path.slice(0, -1), key]
-    return getAtPath(values, settingPath) !== getAtPath(catalog.defaults, settingPath)
-  })
-}
-
-/** Checks whether an image with this tag can exist. */
-function isPullable(context: RuleContext, path: Path, tag: string): boolean {
-  const { chartMinor, values } = context
-  // With private nodes, the chart appends `-full` to the tag, which breaks these two forms.
-  const rejectsSuffix = tag.endsWith('-full') || hasDigest(tag)
-  if (rejectsSuffix && read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return false
-  // No image tag may contain a plus sign.
-  if (tag.includes('+')) return false
-  if (fullVersionPattern.test(tag) || hasDigest(tag)) return true
-  const suffixPattern = hasSingleImage(chartMinor)
-    ? /^v1\.\d+\.\d+-(fips|full|fips-full)$/
-    : /^v1\.\d+\.\d+-(alpha|beta|rc)\.\d+$/
-  if (suffixPattern.test(tag)) return true
-  // The setting `version` has no image of its own. It sets the tag of the main image.
-  const mainTagPath = hasSingleImage(chartMinor) ? k8sImageTagPath : apiServerTagPath
-  const tagPath = path === k8sVersionPath ? mainTagPath : path
-  const repositoryPath = [...tagPath.slice(0, -1), 'repository']
-  // A custom repository can have any tags.
-  if (getAtPath(values, repositoryPath) !== getAtPath(context.catalog.defaults, repositoryPath)) return true
-  // Another registry can have any suffix, as in `v1.32.1-own`.
-  return isCustomImage(context, tagPath) && /^v1\.\d+\.\d+-[\w.-]+$/.test(tag)
-}
-
-/**
- * Returns the closest valid tag: with a leading v, without `-full`, and, if the patch number is missing, with
- * the one that has an image.
- */
-function findClosestTag({ catalog }: RuleContext, tag: string): string | null {
-  const match = /^v?1\.(\d+)(?:\.(\d+))?/.exec(tag)
-  if (!match) return null
-  const [, minorText, patch] = match
-  const minor = Number(minorText)
-  if (patch !== undefined) return `v1.${minor}.${patch}`
-  const shippedImage = listKubernetesImageTags(catalog).find(
-    (entry) => parseMinorNumber(entry.minor) === minor,
-  )
-  return shippedImage?.tag ?? null
-}
-
-function checkTag(context: RuleContext, path: Path): readonly RawFinding[] {
-  const tag = read.string(context.values, path)
-  if (tag === '' || isPullable(context, path, tag)) return []
-  const closestTag = findClosestTag(context, tag)
-  const hasImage = listKubernetesImageTags(context.catalog).some(({ minor }) =>
-    closestTag?.startsWith(`v${minor}.`),
-  )
-  const createFix = hasImage ? fix.safe : fix.toConfirm
-  const message =
-    tag.endsWith('-full') || hasDigest(tag)
-      ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
-      : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
-  return [
-    {
-      paths: [path],
-      message,
-      ...(closestTag === null
-        ? {}
-        : { fix: createFix(t`Use ${closestTag}`, editValue.set(path, closestTag)) }),
-    },
-  ]
-}
+/** Matches `v1.31.1`. */
+const releaseTagPattern = /^v1\.\d+\.\d+$/
+/** Matches the variants of the single image, such as `v1.35.0-fips`. */
+const variantTagPattern = /^v1\.\d+\.\d+-(fips|full|fips-full)$/
+/** Matches the pre-releases of the component images, such as `v1.32.0-rc.1`. */
+const preReleaseTagPattern = /^v1\.\d+\.\d+-(alpha|beta|rc)\.\d+$/
+/** Matches a version with any suffix, such as `v1.32.1-own`. */
+const suffixedTagPattern = /^v1\.\d+\.\d+-[\w.-]+$/
+/** Matches the start of `1.32`, `v1.32` and `v1.32.1-full`. */
+const looseVersionPattern = /^v?1\.(?<minor>\d+)(?:\.(?<patch>\d+))?/
 
 export const kubernetesTagRules: readonly Rule[] = [
   {
@@ -105,25 +51,7 @@ export const kubernetesTagRules: readonly Rule[] = [
     title: 'Incompatible Kubernetes versions',
     why: 'The controller manager and the scheduler may be one minor version older than the API server, but never newer.',
     docs: ['https://kubernetes.io/releases/version-skew-policy/'],
-    check({ values }) {
-      const tag = read.string(values, apiServerTagPath)
-      const serverMinor = parseMinorNumber(tag)
-      return otherComponents.map(buildComponentTagPath).flatMap((path) => {
-        const componentMinor = parseMinorNumber(read.string(values, path))
-        if (serverMinor === null || componentMinor === null) return []
-        if (componentMinor <= serverMinor && componentMinor >= serverMinor - 1) return []
-        // The path ends in `<component>.image.tag`.
-        const componentName = path.at(-3) ?? ''
-        const message = t`${componentName} 1.${componentMinor} is not compatible with API server 1.${serverMinor}.`
-        return [
-          {
-            paths: [path, apiServerTagPath],
-            message,
-            fix: fix.safe(t`Use ${tag}`, editValue.set(path, tag)),
-          },
-        ]
-      })
-    },
+    check: ({ values }) => otherComponents.flatMap((component) => checkComponentSkew(values, component)),
     examples: {
       bad: [
         k8sDistroExample({
@@ -154,14 +82,11 @@ export const kubernetesTagRules: readonly Rule[] = [
     skipIfAmbiguous: 'distro',
     title: 'Invalid Kubernetes image tag',
     why: 'Tags are a v and a full version, such as v1.31.1. Since 0.25 they may end in -full or -fips; earlier charts also accept pre-releases.',
-    docs: [initContainersTemplate, 'loft-sh/kubernetes .github/workflows/release.yaml'],
+    docs: [initContainersSource, 'loft-sh/kubernetes .github/workflows/release.yaml'],
     check(context) {
       const { chartMinor, values } = context
       if (resolveDistro(values, chartMinor) !== 'k8s') return []
-      const tagPaths = hasSingleImage(chartMinor)
-        ? [k8sImageTagPath]
-        : [apiServerTagPath, ...otherComponents.map(buildComponentTagPath)]
-      return [k8sVersionPath, ...tagPaths].flatMap((path) => checkTag(context, path))
+      return listTagSettings(chartMinor).flatMap((setting) => checkTagExists(context, setting))
     },
     examples: {
       bad: [
@@ -190,38 +115,8 @@ export const kubernetesTagRules: readonly Rule[] = [
     skipIfAmbiguous: 'distro',
     title: 'Conflicting Kubernetes versions',
     why: 'Since 0.25, "version" overrides the image tag. Before that, the image tag of a component overrides "version".',
-    docs: [initContainersTemplate],
-    check({ values, chartMinor, catalog }) {
-      const configuredVersion = read.string(values, k8sVersionPath)
-      if (configuredVersion === '') return []
-      const imageTagPaths = hasSingleImage(chartMinor)
-        ? [k8sImageTagPath]
-        : [apiServerTagPath, ...otherComponents.map(buildComponentTagPath)]
-      const conflictingPaths = imageTagPaths.filter((path) => {
-        const tag = read.string(values, path)
-        return tag !== '' && tag !== configuredVersion && tag !== getAtPath(catalog.defaults, path)
-      })
-      const [firstConflict] = conflictingPaths
-      if (!firstConflict) return []
-      const tag = read.string(values, firstConflict)
-      const message = hasSingleImage(chartMinor)
-        ? t`Version ${configuredVersion} overrides the image tag ${tag}.`
-        : t`The image tag ${tag} overrides version ${configuredVersion}.`
-      const fixEdits = hasSingleImage(chartMinor)
-        ? [editValue.unset(k8sVersionPath)]
-        : conflictingPaths.map(editValue.unset)
-      const isSameMinorVersion = conflictingPaths.every(
-        (path) => parseMinorNumber(read.string(values, path)) === parseMinorNumber(configuredVersion),
-      )
-      return [
-        {
-          paths: [k8sVersionPath, ...conflictingPaths],
-          ...(isSameMinorVersion && { severity: 'info' as const }),
-          message,
-          fix: fix.toConfirm(t`Keep ${hasSingleImage(chartMinor) ? tag : configuredVersion}`, ...fixEdits),
-        },
-      ]
-    },
+    docs: [initContainersSource],
+    check: checkVersionMatchesTags,
     examples: {
       bad: [
         k8sDistroExample({ version: 'v1.34.0', image: { tag: 'v1.35.0' } }, { chart: '0.36' }),
@@ -257,3 +152,133 @@ export const kubernetesTagRules: readonly Rule[] = [
     },
   },
 ]
+
+function hasSingleImage(chartMinor: number): boolean {
+  return chartMinor >= firstSingleImageChartMinor
+}
+
+function buildComponentTagPath(component: string): Path {
+  return [...paths.k8sDistro, component, 'image', 'tag']
+}
+
+function listImageTagPaths(chartMinor: number): readonly Path[] {
+  if (hasSingleImage(chartMinor)) return [k8sImageTagPath]
+  return [apiServerTagPath, ...otherComponents.map(buildComponentTagPath)]
+}
+
+/** Lists the setting `version` and the tag of each image. */
+function listTagSettings(chartMinor: number): readonly TagSetting[] {
+  // The setting `version` has no image of its own. It sets the tag of the main image.
+  const mainTagPath = hasSingleImage(chartMinor) ? k8sImageTagPath : apiServerTagPath
+  const versionSetting = { path: k8sVersionPath, imagePath: mainTagPath.slice(0, -1) }
+  const imageSettings = listImageTagPaths(chartMinor).map((path) => ({ path, imagePath: path.slice(0, -1) }))
+  return [versionSetting, ...imageSettings]
+}
+
+function checkComponentSkew(values: JsonObject, component: string): readonly RawFinding[] {
+  const tagPath = buildComponentTagPath(component)
+  const serverTag = read.string(values, apiServerTagPath)
+  const serverMinor = parseMinorNumber(serverTag)
+  const componentMinor = parseMinorNumber(read.string(values, tagPath))
+  if (serverMinor === null || componentMinor === null) return []
+  const isCompatible = componentMinor <= serverMinor && componentMinor >= serverMinor - 1
+  if (isCompatible) return []
+  return [
+    {
+      paths: [tagPath, apiServerTagPath],
+      message: t`${component} 1.${componentMinor} is not compatible with API server 1.${serverMinor}.`,
+      fix: fix.safe(t`Use ${serverTag}`, editValue.set(tagPath, serverTag)),
+    },
+  ]
+}
+
+function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): readonly RawFinding[] {
+  const tag = read.string(context.values, path)
+  if (tag === '' || mayTagExist(context, imagePath, tag)) return []
+  const message = isBrokenByFullSuffix(tag)
+    ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
+    : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
+  const finding = { paths: [path], message }
+  const closestTag = findClosestTag(context, tag)
+  if (closestTag === null) return [finding]
+
+  const chartImages = listKubernetesImageTags(context.catalog)
+  const isVersionInChart = chartImages.some(({ kubeVersion }) => closestTag.startsWith(`v${kubeVersion}.`))
+  const createFix = isVersionInChart ? fix.safe : fix.toConfirm
+  return [{ ...finding, fix: createFix(t`Use ${closestTag}`, editValue.set(path, closestTag)) }]
+}
+
+function mayTagExist(context: RuleContext, imagePath: Path, tag: string): boolean {
+  const hasPrivateNodes = read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
+  if (hasPrivateNodes && isBrokenByFullSuffix(tag)) return false
+  // No image tag may contain a plus sign.
+  if (tag.includes('+')) return false
+  if (hasDigest(tag) || hasOfficialTagFormat(tag, context.chartMinor)) return true
+  return mayBeCustomTag(context, imagePath, tag)
+}
+
+/**
+ * With private nodes, the chart appends `-full` to the tag. That breaks a tag that already ends in `-full` or
+ * in a digest.
+ */
+function isBrokenByFullSuffix(tag: string): boolean {
+  return tag.endsWith('-full') || hasDigest(tag)
+}
+
+function hasOfficialTagFormat(tag: string, chartMinor: number): boolean {
+  if (releaseTagPattern.test(tag)) return true
+  return hasSingleImage(chartMinor) ? variantTagPattern.test(tag) : preReleaseTagPattern.test(tag)
+}
+
+/**
+ * A custom repository can have any tag. In a custom registry, the default repository can have a version with
+ * any suffix.
+ */
+function mayBeCustomTag({ values, catalog }: RuleContext, imagePath: Path, tag: string): boolean {
+  const differsFromDefault = (path: Path): boolean =>
+    getAtPath(values, path) !== getAtPath(catalog.defaults, path)
+  if (differsFromDefault([...imagePath, 'repository'])) return true
+  const hasGlobalRegistry =
+    read.string(values, splitDottedPath('controlPlane.advanced.defaultImageRegistry')) !== ''
+  const hasCustomRegistry = hasGlobalRegistry || differsFromDefault([...imagePath, 'registry'])
+  return hasCustomRegistry && suffixedTagPattern.test(tag)
+}
+
+/**
+ * Returns `v1.32.1` for `1.32.1` or `v1.32.1-full`. For a version without a patch number, returns the tag of
+ * the chart's image. Returns null if there is no such tag.
+ */
+function findClosestTag({ catalog }: RuleContext, tag: string): string | null {
+  const { minor, patch } = looseVersionPattern.exec(tag)?.groups ?? {}
+  if (minor === undefined) return null
+  const kubeMinor = Number(minor)
+  if (patch !== undefined) return `v1.${kubeMinor}.${patch}`
+  return findKubernetesImageTag(catalog, kubeMinor) ?? null
+}
+
+function checkVersionMatchesTags({ values, chartMinor, catalog }: RuleContext): readonly RawFinding[] {
+  const version = read.string(values, k8sVersionPath)
+  if (version === '') return []
+  const conflictingPaths = listImageTagPaths(chartMinor).filter((path) => {
+    const tag = read.string(values, path)
+    return tag !== '' && tag !== version && tag !== getAtPath(catalog.defaults, path)
+  })
+  const conflictingTags = conflictingPaths.map((path) => read.string(values, path))
+  const [firstTag] = conflictingTags
+  if (firstTag === undefined) return []
+
+  // The fix removes the setting that overrides the other, so that the overridden value takes effect.
+  const messageAndFix = hasSingleImage(chartMinor)
+    ? {
+        message: t`Version ${version} overrides the image tag ${firstTag}.`,
+        fix: fix.toConfirm(t`Keep ${firstTag}`, editValue.unset(k8sVersionPath)),
+      }
+    : {
+        message: t`The image tag ${firstTag} overrides version ${version}.`,
+        fix: fix.toConfirm(t`Keep ${version}`, ...conflictingPaths.map(editValue.unset)),
+      }
+  const findingPaths = [k8sVersionPath, ...conflictingPaths]
+  const isSameKubeMinor = conflictingTags.every((tag) => parseMinorNumber(tag) === parseMinorNumber(version))
+  if (isSameKubeMinor) return [{ paths: findingPaths, severity: 'info', ...messageAndFix }]
+  return [{ paths: findingPaths, ...messageAndFix }]
+}

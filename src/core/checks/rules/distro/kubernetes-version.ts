@@ -15,100 +15,44 @@ import {
 } from '../../../chart/facts/support.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
-import { flagComponents } from './flags/extra-args.ts'
+import { kubernetesComponents } from './flags/extra-args.ts'
 import {
-  k8sImageTagPath,
+  findKubernetesImageTag,
+  initContainersSource,
   k8sDistroExample,
-  listKubernetesImageTags,
-  initContainersTemplate,
+  k8sImageTagPath,
   k8sVersionPath,
+  listKubernetesImageTags,
 } from './kubernetes-images.ts'
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { appendFixedReleases } from '../../engine/wording.ts'
 
 // These rules check that the Kubernetes version of the virtual cluster (the "tenant") works with the vCluster
-// release and with the version of the host cluster. Minor versions are numbers: 34 means Kubernetes 1.34.
-// Only `context.minor` and `catalog.minor` are the version of the chart.
+// release and with the Kubernetes version of the host cluster. `tenantMinor`, `hostMinor` and `kubeMinor` are
+// numbers: 34 means Kubernetes 1.34.
 
-const componentTagPaths = flagComponents.map((name) => [...paths.k8sDistro, name, 'image', 'tag'])
+const componentTagPaths = kubernetesComponents.map((component) => [
+  ...paths.k8sDistro,
+  component,
+  'image',
+  'tag',
+])
 const supportSource = 'loft-sh/vcluster config/default_extra_values.go@v0.36.1'
 
-const isK8s = ({ values, chartMinor }: RuleContext): boolean => resolveDistro(values, chartMinor) === 'k8s'
-
-/** Builds a fix that sets another version, and removes all settings that would override it. */
-function buildUseVersionFix(context: RuleContext, tag: string): Fix {
-  const { chartMinor, overrides } = context
-  const targetPath = getKubernetesVersionPath(chartMinor)
-  const competingPaths = [k8sVersionPath, k8sImageTagPath, ...componentTagPaths].filter(
-    (path) => path.join('.') !== targetPath.join('.') && getAtPath(overrides, path) !== undefined,
-  )
-  return fix.toConfirm(t`Use ${tag}`, ...competingPaths.map(editValue.unset), editValue.set(targetPath, tag))
-}
-
-const findImageTag = (context: RuleContext, minor: number | null): string | undefined =>
-  listKubernetesImageTags(context.catalog).find((entry) => parseMinorNumber(entry.minor) === minor)?.tag
-
-const isTested = ({ catalog }: RuleContext, kubernetesMinor: number): boolean =>
-  isTestedKubernetesVersion(catalog.minor, `1.${kubernetesMinor}`)
-
-const describeUntestedVersion = ({ catalog }: RuleContext, kubernetesMinor: number): string => {
-  const [oldest = '', newest = ''] = getTestedKubernetesRange(catalog.minor) ?? []
-  return t`vCluster ${catalog.minor} is tested with Kubernetes ${oldest} to ${newest}, not with 1.${kubernetesMinor}.`
+/** A host cluster with `hostMinor` has EndpointSlices that the `brokenTenantMinors` cannot handle. */
+const endpointSliceSkew = {
+  hostMinor: 34,
+  brokenTenantMinors: [30, 31],
+  workingTenantMinor: 32,
+  /** The fix uses this tag if the chart has no image for `workingTenantMinor`. */
+  fallbackTag: 'v1.32.1',
 }
 
 /**
- * Reports an untested version of the virtual cluster, at the setting (`path`) that selects it. Skips versions
- * without an image, because another rule reports them.
+ * Pods may never become ready if the host cluster has at least this version, and the tenant an earlier one.
  */
-function checkTenantIsTested(
-  context: RuleContext,
-  { minor, path }: ReturnType<typeof resolveTenantKubernetesVersion>,
-): readonly RawFinding[] {
-  if (minor === null || isTested(context, minor) || findImageTag(context, minor) === undefined) return []
-  const [, newest] = getTestedKubernetesRange(context.catalog.minor) ?? []
-  const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-  // The fix prefers the version of the host cluster, and otherwise uses the newest tested one.
-  const tag = findImageTag(
-    context,
-    hostMinor !== null && isTested(context, hostMinor) ? hostMinor : parseMinorNumber(newest),
-  )
-  return [
-    {
-      paths: [path],
-      message: describeUntestedVersion(context, minor),
-      ...(tag !== undefined && { fix: buildUseVersionFix(context, tag) }),
-    },
-  ]
-}
-
-/**
- * Reports an untested version of the host cluster. If its nodes run different versions, the oldest is checked
- * too.
- */
-function checkHostIsTested(context: RuleContext, statedMinor: number | null): readonly RawFinding[] {
-  const { oldest: oldestOnNodes = null, newest: newestOnNodes = null } = context.host?.kubernetes ?? {}
-  const nodesMatchStatedVersion = parseMinorNumber(newestOnNodes) === statedMinor
-  const hostMinors = nodesMatchStatedVersion ? [parseMinorNumber(oldestOnNodes), statedMinor] : [statedMinor]
-  return [...new Set(hostMinors)]
-    .filter((hostMinor) => hostMinor !== null)
-    .filter((hostMinor) => !isTested(context, hostMinor))
-    .map((hostMinor) => ({
-      paths: [],
-      configField: 'cluster.kubeVersion',
-      message: `${describeUntestedVersion(context, hostMinor)} ${t`The host cluster runs it.`}`,
-    }))
-}
-
-/** Describes the running release of an example. `chart` is the version without its patch number. */
-const buildPreviousRelease = (
-  chartVersion: string,
-  values: RunningReleaseState['values'] = {},
-): RunningReleaseState => ({
-  chart: chartVersion.replace(/\.\d+$/, ''),
-  values,
-  version: chartVersion,
-})
+const readinessChangeKubeMinor = 34
 
 export const kubernetesVersionRules: readonly Rule[] = [
   {
@@ -118,26 +62,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     title: 'Untested combination of Kubernetes versions',
     why: 'vCluster is tested with the same minor version in both clusters, and with certain versions only. Others usually work.',
     docs: ['loft-sh/vcluster-docs static/api/k8s-compatibility.json'],
-    check(context) {
-      const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-      const tenant = resolveTenantKubernetesVersion(context)
-      if (!isK8s(context)) return []
-      const untestedProblems = [
-        ...checkTenantIsTested(context, tenant),
-        ...checkHostIsTested(context, hostMinor),
-      ]
-      if (untestedProblems.length > 0) return untestedProblems
-      if (hostMinor === null || tenant.minor === null || tenant.minor === hostMinor) return []
-      const message = t`Kubernetes 1.${tenant.minor} on a 1.${hostMinor} host cluster is not a tested combination.`
-      const matchingTag = findImageTag(context, hostMinor)
-      return [
-        {
-          paths: [tenant.path],
-          message,
-          ...(matchingTag === undefined ? {} : { fix: buildUseVersionFix(context, matchingTag) }),
-        },
-      ]
-    },
+    check: checkVersionsAreTested,
     examples: {
       bad: [
         { chart: '0.36', cluster: { kubeVersion: '1.34' } },
@@ -163,22 +88,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     title: 'Services may have no endpoints',
     why: 'Kubernetes 1.34 changed EndpointSlices in a way that 1.30 and 1.31 cannot handle.',
     docs: ['loft-sh/vcluster-docs static/api/k8s-compatibility.json (branch vcluster-v0.30)'],
-    check(context) {
-      const tenant = resolveTenantKubernetesVersion(context)
-      if (!isK8s(context) || parseMinorNumber(context.cluster.kubeVersion) !== 34) return []
-      if (tenant.minor !== 30 && tenant.minor !== 31) return []
-      const message = appendFixedReleases(
-        t`Kubernetes 1.${tenant.minor} on a 1.34 host cluster may not sync EndpointSlices.`,
-        '0.31',
-      )
-      return [
-        {
-          paths: [tenant.path],
-          message,
-          fix: buildUseVersionFix(context, findImageTag(context, 32) ?? 'v1.32.1'),
-        },
-      ]
-    },
+    check: checkEndpointSliceSkew,
     examples: {
       bad: [
         k8sDistroExample({ version: 'v1.31.1' }, { cluster: { kubeVersion: '1.34' } }),
@@ -202,34 +112,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
       'loft-sh/vcluster issue 3578',
       'loft-sh/vcluster-docs troubleshoot/pod-stuck-ready-false-version-skew.mdx',
     ],
-    check(context) {
-      const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-      const tenant = resolveTenantKubernetesVersion(context)
-      if (!isK8s(context) || hostMinor === null || tenant.minor === null) return []
-      if (hostMinor < 34 || tenant.minor >= 34) return []
-      const { chartVersion } = context.catalog
-      if (!hasDefect(chartVersion, 'pods-never-ready')) return []
-      const message = appendFixedReleases(
-        t`Pods of Kubernetes 1.${tenant.minor} may never become ready on a 1.${hostMinor} host cluster.`,
-        ...listNewerFixedReleases(chartVersion, defects['pods-never-ready']),
-      )
-      const advisedChart = adviseVersion({ today: context.today ?? supportFactsDate }).minor
-      const upgradeFix: Fix = {
-        kind: 'confirm',
-        title: t`Use vCluster ${advisedChart}`,
-        patch: { chart: advisedChart },
-      }
-      const tag = findImageTag(context, 34)
-      if (tag === undefined) return [{ paths: [tenant.path], message }]
-      return [
-        {
-          paths: [tenant.path],
-          message,
-          fix: buildUseVersionFix(context, tag),
-          alternatives: context.runningCluster ? [] : [upgradeFix],
-        },
-      ]
-    },
+    check: checkPodReadinessSkew,
     examples: {
       bad: [
         k8sDistroExample({ version: 'v1.32.1' }, { chart: '0.34', cluster: { kubeVersion: '1.35' } }),
@@ -258,23 +141,8 @@ export const kubernetesVersionRules: readonly Rule[] = [
     skipIfAmbiguous: 'distro',
     title: 'Kubernetes version follows the host cluster',
     why: 'Without a version, each upgrade uses that of the host cluster. If Helm has no access to the cluster, it renders yet another version.',
-    docs: [initContainersTemplate],
-    check(context) {
-      const tenant = resolveTenantKubernetesVersion(context)
-      if (!isK8s(context) || tenant.tag !== '') return []
-      const tag = findImageTag(context, parseMinorNumber(context.cluster.kubeVersion))
-      const message = appendFixedReleases(
-        t`No version is set, so each upgrade uses the version of the host cluster.`,
-        '0.25',
-      )
-      return [
-        {
-          paths: [k8sVersionPath],
-          message,
-          ...(tag === undefined ? {} : { fix: fix.safe(t`Pin ${tag}`, editValue.set(k8sVersionPath, tag)) }),
-        },
-      ]
-    },
+    docs: [initContainersSource],
+    check: checkVersionIsPinned,
     examples: {
       bad: [{}, { cluster: { kubeVersion: '1.31' } }],
       good: [k8sDistroExample({ version: 'v1.31.1' })],
@@ -288,19 +156,171 @@ export const kubernetesVersionRules: readonly Rule[] = [
     title: 'Unsupported Kubernetes version',
     why: 'vCluster publishes images for certain versions only. Others are untested and, since 0.25, usually cannot be pulled.',
     docs: [supportSource],
-    check(context) {
-      const { minor, path } = resolveTenantKubernetesVersion(context)
-      const shippedVersions = listKubernetesImageTags(context.catalog)
-      if (!isK8s(context) || minor === null || findImageTag(context, minor) !== undefined) return []
-      const [newest] = shippedVersions
-      const from = shippedVersions.at(-1)?.minor ?? ''
-      const to = newest?.minor ?? ''
-      const message = t`vCluster ${context.catalog.minor} supports Kubernetes ${from} to ${to}, not 1.${minor}.`
-      return [{ paths: [path], message, ...(newest ? { fix: buildUseVersionFix(context, newest.tag) } : {}) }]
-    },
+    check: checkVersionHasImage,
     examples: {
       bad: [k8sDistroExample({ version: 'v1.99.0' }), k8sDistroExample({ version: 'v1.26.0' })],
       good: [{}, k8sDistroExample({ version: 'v1.30.2' })],
     },
   },
 ]
+
+function checkVersionsAreTested(context: RuleContext): readonly RawFinding[] {
+  if (!usesK8sDistro(context)) return []
+  const findings = [...checkTenantIsTested(context), ...checkHostIsTested(context)]
+  return findings.length > 0 ? findings : checkTenantMatchesHost(context)
+}
+
+function checkTenantIsTested(context: RuleContext): readonly RawFinding[] {
+  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  if (tenantMinor === null || isTested(context, tenantMinor)) return []
+  // The rule `k8s-version-unsupported` reports a version without an image.
+  if (findKubernetesImageTag(context.catalog, tenantMinor) === undefined) return []
+  const finding = { paths: [path], message: describeUntestedVersion(context, tenantMinor) }
+  const tag = findKubernetesImageTag(context.catalog, chooseTestedMinor(context))
+  return [tag === undefined ? finding : { ...finding, fix: buildUseVersionFix(context, tag) }]
+}
+
+/** Returns the version of the host cluster if it is tested, and otherwise the newest tested version. */
+function chooseTestedMinor(context: RuleContext): number | null {
+  const hostMinor = readHostMinor(context)
+  if (hostMinor !== null && isTested(context, hostMinor)) return hostMinor
+  const [, newestVersion] = getTestedKubernetesRange(context.catalog.minor) ?? []
+  return parseMinorNumber(newestVersion)
+}
+
+function checkHostIsTested(context: RuleContext): readonly RawFinding[] {
+  return listHostMinors(context)
+    .filter((hostMinor) => !isTested(context, hostMinor))
+    .map((hostMinor) => ({
+      paths: [],
+      configField: 'cluster.kubeVersion',
+      message: `${describeUntestedVersion(context, hostMinor)} ${t`The host cluster runs it.`}`,
+    }))
+}
+
+/**
+ * Lists the version that the user stated for the host cluster, and that of its oldest node. The nodes count
+ * only if the newest node has the stated version, because otherwise the facts about the nodes describe
+ * another state of the cluster.
+ */
+function listHostMinors(context: RuleContext): readonly number[] {
+  const statedMinor = readHostMinor(context)
+  const { oldest: oldestOnNodes = null, newest: newestOnNodes = null } = context.host?.kubernetes ?? {}
+  const nodesMatchStatedVersion = parseMinorNumber(newestOnNodes) === statedMinor
+  const hostMinors = nodesMatchStatedVersion ? [parseMinorNumber(oldestOnNodes), statedMinor] : [statedMinor]
+  return [...new Set(hostMinors)].filter((hostMinor) => hostMinor !== null)
+}
+
+function checkTenantMatchesHost(context: RuleContext): readonly RawFinding[] {
+  const hostMinor = readHostMinor(context)
+  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  if (hostMinor === null || tenantMinor === null || tenantMinor === hostMinor) return []
+  const message = t`Kubernetes 1.${tenantMinor} on a 1.${hostMinor} host cluster is not a tested combination.`
+  const matchingTag = findKubernetesImageTag(context.catalog, hostMinor)
+  if (matchingTag === undefined) return [{ paths: [path], message }]
+  return [{ paths: [path], message, fix: buildUseVersionFix(context, matchingTag) }]
+}
+
+function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
+  const { hostMinor, brokenTenantMinors, workingTenantMinor, fallbackTag } = endpointSliceSkew
+  if (!usesK8sDistro(context) || readHostMinor(context) !== hostMinor) return []
+  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  if (tenantMinor === null || !brokenTenantMinors.includes(tenantMinor)) return []
+  const firstChartWithFix = '0.31'
+  const message = appendFixedReleases(
+    t`Kubernetes 1.${tenantMinor} on a 1.34 host cluster may not sync EndpointSlices.`,
+    firstChartWithFix,
+  )
+  const tag = findKubernetesImageTag(context.catalog, workingTenantMinor) ?? fallbackTag
+  return [{ paths: [path], message, fix: buildUseVersionFix(context, tag) }]
+}
+
+function checkPodReadinessSkew(context: RuleContext): readonly RawFinding[] {
+  if (!usesK8sDistro(context)) return []
+  const hostMinor = readHostMinor(context)
+  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  if (hostMinor === null || tenantMinor === null) return []
+  const hasSkew = hostMinor >= readinessChangeKubeMinor && tenantMinor < readinessChangeKubeMinor
+  const { chartVersion } = context.catalog
+  if (!hasSkew || !hasDefect(chartVersion, 'pods-never-ready')) return []
+
+  const message = appendFixedReleases(
+    t`Pods of Kubernetes 1.${tenantMinor} may never become ready on a 1.${hostMinor} host cluster.`,
+    ...listNewerFixedReleases(chartVersion, defects['pods-never-ready']),
+  )
+  const tag = findKubernetesImageTag(context.catalog, readinessChangeKubeMinor)
+  if (tag === undefined) return [{ paths: [path], message }]
+  // A running cluster is upgraded in steps, so only a new one can switch its chart version at once.
+  const alternatives = context.runningCluster ? [] : [buildUseAdvisedChartFix(context)]
+  return [{ paths: [path], message, fix: buildUseVersionFix(context, tag), alternatives }]
+}
+
+function checkVersionIsPinned(context: RuleContext): readonly RawFinding[] {
+  if (!usesK8sDistro(context)) return []
+  const followsHostCluster = resolveTenantKubernetesVersion(context).tag === ''
+  if (!followsHostCluster) return []
+  const firstChartWithFix = '0.25'
+  const message = appendFixedReleases(
+    t`No version is set, so each upgrade uses the version of the host cluster.`,
+    firstChartWithFix,
+  )
+  const finding = { paths: [k8sVersionPath], message }
+  const tag = findKubernetesImageTag(context.catalog, readHostMinor(context))
+  if (tag === undefined) return [finding]
+  return [{ ...finding, fix: fix.safe(t`Pin ${tag}`, editValue.set(k8sVersionPath, tag)) }]
+}
+
+function checkVersionHasImage(context: RuleContext): readonly RawFinding[] {
+  if (!usesK8sDistro(context)) return []
+  const { catalog } = context
+  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  if (tenantMinor === null || findKubernetesImageTag(catalog, tenantMinor) !== undefined) return []
+  const images = listKubernetesImageTags(catalog)
+  const [newestImage] = images
+  const oldestVersion = images.at(-1)?.kubeVersion ?? ''
+  const newestVersion = newestImage?.kubeVersion ?? ''
+  const message = t`vCluster ${catalog.minor} supports Kubernetes ${oldestVersion} to ${newestVersion}, not 1.${tenantMinor}.`
+  if (!newestImage) return [{ paths: [path], message }]
+  return [{ paths: [path], message, fix: buildUseVersionFix(context, newestImage.tag) }]
+}
+
+function usesK8sDistro({ values, chartMinor }: RuleContext): boolean {
+  return resolveDistro(values, chartMinor) === 'k8s'
+}
+
+/** Returns the version that the user stated for the host cluster, or null. */
+function readHostMinor({ cluster }: RuleContext): number | null {
+  return parseMinorNumber(cluster.kubeVersion)
+}
+
+function isTested({ catalog }: RuleContext, kubeMinor: number): boolean {
+  return isTestedKubernetesVersion(catalog.minor, `1.${kubeMinor}`)
+}
+
+function describeUntestedVersion({ catalog }: RuleContext, kubeMinor: number): string {
+  const [oldest = '', newest = ''] = getTestedKubernetesRange(catalog.minor) ?? []
+  return t`vCluster ${catalog.minor} is tested with Kubernetes ${oldest} to ${newest}, not with 1.${kubeMinor}.`
+}
+
+/** Builds a fix that sets another Kubernetes version, and removes all settings that would override it. */
+function buildUseVersionFix(context: RuleContext, tag: string): Fix {
+  const { chartMinor, overrides } = context
+  const targetPath = getKubernetesVersionPath(chartMinor)
+  const competingPaths = [k8sVersionPath, k8sImageTagPath, ...componentTagPaths].filter(
+    (path) => path.join('.') !== targetPath.join('.') && getAtPath(overrides, path) !== undefined,
+  )
+  return fix.toConfirm(t`Use ${tag}`, ...competingPaths.map(editValue.unset), editValue.set(targetPath, tag))
+}
+
+function buildUseAdvisedChartFix({ today }: RuleContext): Fix {
+  const advisedVersion = adviseVersion({ today: today ?? supportFactsDate }).minor
+  return { kind: 'confirm', title: t`Use vCluster ${advisedVersion}`, patch: { chart: advisedVersion } }
+}
+
+/** Describes the running release of an example. `chart` is the version without its patch number. */
+function buildPreviousRelease(
+  chartVersion: string,
+  values: RunningReleaseState['values'] = {},
+): RunningReleaseState {
+  return { chart: chartVersion.replace(/\.\d+$/, ''), values, version: chartVersion }
+}

@@ -15,86 +15,103 @@ import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 // These rules report settings that the chosen chart version rejects because they were only added in a later
 // one.
 
-/**
- * Finds the other chart versions that accept the user's value at this path. Returns null if there are none.
- */
-export const findVersionsWithSetting = (
-  { catalog, overrides }: RuleContext,
-  path: Path,
-): OtherVersions | null => findOtherVersions(getReleasedMinor(catalog), path, getAtPath(overrides, path))
-
-/**
- * Reports a setting of a later chart. The fix switches to that chart, since the user wants the setting. A
- * running cluster gets no fix, because it needs an upgrade plan.
- */
-export function reportSettingTooNew(context: RuleContext, versions: OtherVersions): RawFinding {
-  const problem = { paths: [versions.path], message: describeVersions(versions) }
-  if (context.runningCluster || context.release.isUpgrade) return problem
-  // `first` to `last` is the newest range of charts with the setting. Without `last`, the latest chart has
-  // it.
-  const { first: firstChart, last: lastChart } = versions.newest ?? versions
-  const advisedChart = adviseVersion({ today: context.today ?? supportFactsDate }).minor
-  const chart = lastChart ?? (isAtLeast(advisedChart, firstChart) ? advisedChart : firstChart)
-  return { ...problem, fix: { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } }
-}
-
-interface NewerSetting extends Pick<Rule, 'id' | 'title' | 'why' | 'alsoInDeploymentModes'> {
+/** A setting that was added in a later chart, with the ID and the texts of its rule. */
+interface LaterSetting extends Pick<Rule, 'id' | 'title' | 'why' | 'alsoInDeploymentModes'> {
   readonly path: Path
-  /** First minor version with this setting, as a number. */
-  readonly since: number
+  /** For example 21 if the setting exists since chart 0.21. */
+  readonly firstChartMinor: number
   /** A valid value, for the example of the rule. */
-  readonly sample: Json
-}
-
-function buildNewerSettingRule({ path, since, sample, ...rule }: NewerSetting): Rule {
-  return {
-    ...rule,
-    severity: 'error',
-    versions: { to: `0.${since - 1}` },
-    hidesSameSettingFindingsOf: ['value-key-unknown'],
-    docs: [`loft-sh/vcluster chart/values.schema.json@v0.${since}.0`],
-    check(context) {
-      const versions =
-        getAtPath(context.values, path) === undefined ? null : findVersionsWithSetting(context, path)
-      return versions ? [reportSettingTooNew(context, versions)] : []
-    },
-    examples: { bad: [{ overrides: setAtPath({}, path, sample) }], good: [{}] },
-  }
+  readonly sampleValue: Json
 }
 
 /** Popular settings that older charts do not have, with an explanation or an alternative. */
 export const newerSettingRules: readonly Rule[] = [
-  buildNewerSettingRule({
+  buildLaterSettingRule({
     id: 'db-connector',
     title: 'Database connectors need vCluster 0.21 or later',
     why: 'A connector gets the database credentials from vCluster Platform. Earlier charts need the full data source.',
     path: [...paths.externalDatabase, 'connector'],
-    since: 21,
-    sample: 'main',
+    firstChartMinor: 21,
+    sampleValue: 'main',
   }),
-  buildNewerSettingRule({
+  buildLaterSettingRule({
     id: 'db-identity-provider',
     title: 'Identity providers need vCluster 0.30 or later',
     why: 'They authenticate to the database with a cloud identity (aws) instead of a password.',
     path: [...paths.externalDatabase, 'identityProvider'],
-    since: 30,
-    sample: 'aws',
+    firstChartMinor: 30,
+    sampleValue: 'aws',
   }),
-  buildNewerSettingRule({
+  buildLaterSettingRule({
     id: 'private-nodes-version',
     alsoInDeploymentModes: ['standalone', 'docker'],
     title: 'Private nodes need vCluster 0.26 or later',
     why: 'Earlier charts reject this section.',
     path: ['privateNodes'],
-    since: 26,
-    sample: { enabled: true },
+    firstChartMinor: 26,
+    sampleValue: { enabled: true },
   }),
-  buildNewerSettingRule({
+  buildLaterSettingRule({
     id: 'tlsroute-version',
     title: 'TLSRoute needs vCluster 0.34 or later',
     why: 'With earlier charts, use an Ingress with TLS passthrough or a load balancer.',
     path: splitDottedPath('controlPlane.tlsRoute'),
-    since: 34,
-    sample: { enabled: true, host: 'team-a.example.com' },
+    firstChartMinor: 34,
+    sampleValue: { enabled: true, host: 'team-a.example.com' },
   }),
 ]
+
+function buildLaterSettingRule({ path, firstChartMinor, sampleValue, ...ruleFields }: LaterSetting): Rule {
+  return {
+    ...ruleFields,
+    severity: 'error',
+    versions: { to: `0.${firstChartMinor - 1}` },
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
+    docs: [`loft-sh/vcluster chart/values.schema.json@v0.${firstChartMinor}.0`],
+    check(context) {
+      if (getAtPath(context.values, path) === undefined) return []
+      const versionRange = findVersionsWithSetting(context, path)
+      return versionRange ? [reportSettingTooNew(context, versionRange)] : []
+    },
+    examples: { bad: [{ overrides: setAtPath({}, path, sampleValue) }], good: [{}] },
+  }
+}
+
+/**
+ * Finds the range of other chart versions that accept the user's value at this path. Returns null if there
+ * are none, or if the chart is not an official release.
+ */
+export function findVersionsWithSetting(
+  { catalog, overrides }: RuleContext,
+  path: Path,
+): OtherVersions | null {
+  const officialVersion = getReleasedMinor(catalog)
+  return findOtherVersions(officialVersion, path, getAtPath(overrides, path))
+}
+
+/**
+ * Builds the finding for a setting of a later chart. The fix switches to such a chart, since the user wants
+ * the setting.
+ */
+export function reportSettingTooNew(context: RuleContext, versionRange: OtherVersions): RawFinding {
+  const finding = { paths: [versionRange.path], message: describeVersions(versionRange) }
+  // An installed virtual cluster gets no fix, because it needs an upgrade plan.
+  const isInstalled = context.runningCluster !== null || context.release.isUpgrade
+  if (isInstalled) return finding
+  const version = chooseVersionWithSetting(context, versionRange)
+  return {
+    ...finding,
+    fix: { kind: 'confirm', title: t`Use vCluster ${version}`, patch: { chart: version } },
+  }
+}
+
+/** Chooses a chart version that has the setting, such as `0.36`. */
+function chooseVersionWithSetting({ today }: RuleContext, versionRange: OtherVersions): string {
+  // If the setting is a section, a key that the user set in it may be even newer than the section.
+  const newestKeyRange = versionRange.newest
+  const { first: firstVersion, last: lastVersion } = newestKeyRange ?? versionRange
+  const isRemovedAgain = lastVersion !== null
+  if (isRemovedAgain) return lastVersion
+  const advisedVersion = adviseVersion({ today: today ?? supportFactsDate }).minor
+  return isAtLeast(advisedVersion, firstVersion) ? advisedVersion : firstVersion
+}

@@ -10,7 +10,7 @@ import { isAtLeast, parseMinorNumber, parsePatchNumber } from '../../../text/for
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { editValue } from '../../engine/fixes.ts'
 import { isConnectedToPlatform } from '../values/licence.ts'
-import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check whether the chosen vCluster version still gets fixes, and whether its patch release has
 // all settings in use.
@@ -44,25 +44,34 @@ function suggestNextStep(context: RuleContext, recommendedMinor: string | null):
     : t`Upgrade to ${recommendedMinor}.`
 }
 
-/** A running cluster is upgraded in steps, so only a new one can change its version at once. */
-function buildVersionFix(context: RuleContext, recommendedMinor: string | null): { readonly fix?: Fix } {
-  if (recommendedMinor === null || !isNewCluster(context)) return {}
+/**
+ * Builds a fix that switches to the recommended version. Returns null for a running cluster, which must be
+ * upgraded in steps.
+ */
+function buildVersionFix(context: RuleContext, recommendedMinor: string | null): Fix | null {
+  if (recommendedMinor === null || !isNewCluster(context)) return null
   // Supported versions have only the k8s distribution, so the fix also removes k3s and k0s.
   const edits = ['k3s', 'k0s']
     .map((distro) => splitDottedPath(`controlPlane.distro.${distro}`))
     .filter((path) => getAtPath(context.overrides, [...path, 'enabled']) === true)
     .map((path) => editValue.unset(path))
-  if (edits.length > 0)
-    return {
-      fix: {
-        kind: 'confirm',
-        title: t`Use k8s on vCluster ${recommendedMinor}`,
-        patch: { chart: recommendedMinor, edits },
-      },
-    }
-  return {
-    fix: { kind: 'confirm', title: t`Use vCluster ${recommendedMinor}`, patch: { chart: recommendedMinor } },
+  if (edits.length === 0) {
+    return { kind: 'confirm', title: t`Use vCluster ${recommendedMinor}`, patch: { chart: recommendedMinor } }
   }
+  return {
+    kind: 'confirm',
+    title: t`Use k8s on vCluster ${recommendedMinor}`,
+    patch: { chart: recommendedMinor, edits },
+  }
+}
+
+function buildSupportFinding(context: RuleContext, supportStatus: SupportStatus): RawFinding {
+  const recommendedMinor = findRecommendedVersion(context)
+  const statusText = describeVersionSupport(context.catalog.minor, supportStatus)
+  const message = `${statusText} ${suggestNextStep(context, recommendedMinor)}`
+  const finding: RawFinding = { paths: [], configField: 'chart', message }
+  const versionFix = buildVersionFix(context, recommendedMinor)
+  return versionFix ? { ...finding, fix: versionFix } : finding
 }
 
 export function describeVersionSupport(minor: string, { state, until }: SupportStatus): string {
@@ -81,23 +90,15 @@ export const versionSupportRules: readonly Rule[] = [
     why: 'After three months of support, a version gets only critical security fixes for three more months, then none.',
     docs,
     check(context) {
-      const { minor } = context.catalog
-      const supportStatus = getSupportStatus(minor, buildSupportQuery(context))
-      if (supportStatus?.state !== 'security' && supportStatus?.state !== 'ended') return []
-      const recommendedMinor = findRecommendedVersion(context)
-      const message = `${describeVersionSupport(minor, supportStatus)} ${suggestNextStep(context, recommendedMinor)}`
-      const { fix } = buildVersionFix(context, recommendedMinor)
-      // In a pipeline, a warning that appears with the date would fail a build in which nothing has changed.
-      const isWarning = context.isInWebPage === true && supportStatus.state === 'ended' && fix !== undefined
-      return [
-        {
-          paths: [],
-          configField: 'chart',
-          message,
-          ...(fix && { fix }),
-          ...(isWarning && { severity: 'warning' as const }),
-        },
-      ]
+      const supportStatus = getSupportStatus(context.catalog.minor, buildSupportQuery(context))
+      const getsOnlySecurityFixes = supportStatus?.state === 'security'
+      const getsNoFixes = supportStatus?.state === 'ended'
+      if (!getsOnlySecurityFixes && !getsNoFixes) return []
+      const finding = buildSupportFinding(context, supportStatus)
+      // Only the web page warns, and only if the user can switch at once. In a pipeline, a warning that
+      // appears with the date would fail a build in which nothing has changed.
+      const canSwitchInPage = context.isInWebPage === true && finding.fix !== undefined
+      return [getsNoFixes && canSwitchInPage ? { ...finding, severity: 'warning' } : finding]
     },
     examples: {
       bad: [
@@ -116,12 +117,8 @@ export const versionSupportRules: readonly Rule[] = [
     why: 'After that date, it gets only critical security fixes.',
     docs,
     check(context) {
-      const { minor } = context.catalog
-      const supportStatus = getSupportStatus(minor, buildSupportQuery(context))
-      if (supportStatus?.state !== 'ending') return []
-      const recommendedMinor = findRecommendedVersion(context)
-      const message = `${describeVersionSupport(minor, supportStatus)} ${suggestNextStep(context, recommendedMinor)}`
-      return [{ paths: [], configField: 'chart', message, ...buildVersionFix(context, recommendedMinor) }]
+      const supportStatus = getSupportStatus(context.catalog.minor, buildSupportQuery(context))
+      return supportStatus?.state === 'ending' ? [buildSupportFinding(context, supportStatus)] : []
     },
     examples: {
       bad: [{ chart: '0.38' }],
@@ -150,20 +147,31 @@ export const patchTooOldRule: Rule = {
   title: 'This patch release does not have the setting yet',
   why: 'Helm rejects settings that a chart does not have.',
   docs: ['https://github.com/loft-sh/vcluster/releases'],
-  check({ catalog, chartMinor, overrides, overridesAsWritten = overrides }) {
-    // `patchSettings` lists the settings that a patch release added, such as one `since` 0.37.7.
-    return patchSettings.flatMap(({ path: dottedPath, since }) => {
-      const path = splitDottedPath(dottedPath)
-      const isNewer =
-        parseMinorNumber(since) === chartMinor &&
-        (parsePatchNumber(catalog.chartVersion) ?? 0) < (parsePatchNumber(since) ?? 0)
-      if (!isNewer || getAtPath(overridesAsWritten, path) === undefined) return []
-      const message = t`${dottedPath} exists from chart ${since}, but this release uses ${catalog.chartVersion}.`
-      return [{ paths: [path], message }]
-    })
-  },
+  check: checkSettingsExistInPatch,
   examples: {
     bad: [runningClusterExample('0.37.2', defragTimeoutOverrides)],
     good: [runningClusterExample('0.37.7', defragTimeoutOverrides), runningClusterExample('0.37.2')],
   },
+}
+
+/** `patchSettings` lists the settings that were added within a minor version, such as in 0.37.7. */
+function checkSettingsExistInPatch({
+  catalog,
+  chartMinor,
+  overrides,
+  overridesAsWritten = overrides,
+}: RuleContext): readonly RawFinding[] {
+  const chartPatch = parsePatchNumber(catalog.chartVersion) ?? 0
+  const findings: RawFinding[] = []
+  for (const { path: dottedPath, since: firstVersion } of patchSettings) {
+    const firstPatch = parsePatchNumber(firstVersion) ?? 0
+    const isAddedInLaterPatch = parseMinorNumber(firstVersion) === chartMinor && chartPatch < firstPatch
+    const path = splitDottedPath(dottedPath)
+    // Helm rejects the setting even if it has its default value, which `overrides` would leave out.
+    const isSet = getAtPath(overridesAsWritten, path) !== undefined
+    if (!isAddedInLaterPatch || !isSet) continue
+    const message = t`${dottedPath} exists from chart ${firstVersion}, but this release uses ${catalog.chartVersion}.`
+    findings.push({ paths: [path], message })
+  }
+  return findings
 }

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
-import { runsPods, corednsExample } from './coredns.ts'
+import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import {
@@ -16,7 +16,9 @@ import {
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 
 // The user can replace the configuration file of CoreDNS (the Corefile) or all its manifests. These rules
-// check that the replacement still resolves Services, runs a pod and has its Service.
+// check that the replacement still resolves Services, runs a pod and has its Service. The missing parts may
+// also be among the "init manifests", which vCluster applies inside the virtual cluster
+// (`experimental.deploy.vcluster`).
 
 const overwriteConfigPath = [...paths.coredns, 'overwriteConfig']
 const overwriteManifestsPath = [...paths.coredns, 'overwriteManifests']
@@ -25,37 +27,30 @@ const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx',
 ]
 
-const needsDns = (values: JsonObject): boolean =>
-  read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false' && runsPods(values)
-
-const stripComments = (text: string): string => text.replaceAll(/#.*/g, '')
-
 /**
- * Matches the DNS of the host cluster (`/etc/resolv.conf`) and the well-known public resolvers, such as
- * 8.8.8.8. They do not know the Services of the virtual cluster.
+ * Matches the public resolvers of Google (8.8.8.8), Cloudflare (1.1.1.1) and Quad9 (9.9.9.9), also as in
+ * `tls://1.0.0.1:853`.
  */
-const outsideServerPattern =
-  /^(?:\/etc\/resolv\.conf|(?:\w+:\/\/)?(?:8\.8\.[48]\.[48]|1\.[01]\.[01]\.1|9\.9\.9\.9)(?::\d+)?)$/
-
+const publicResolverPattern = /^(?:\w+:\/\/)?(?:8\.8\.[48]\.[48]|1\.[01]\.[01]\.1|9\.9\.9\.9)(?::\d+)?$/
+/**
+ * Matches a plugin that resolves Services, as in `kubernetes cluster.local`, or an `import`, which may
+ * contain such a plugin.
+ */
 const resolvingPluginPattern = /(?:^|[\s{])(?:kubernetes|kubernetai|import)(?:[\s{}]|$)/
 /** Matches the start of a variable or a template: `{$NAME}`, `{%NAME%}` or `{{ … }}`. */
 const placeholderPattern = /\{[$%{]/
+/** Matches an object that runs pods, such as `kind: Deployment`. */
+const workloadKindPattern =
+  /\bkind["']?\s*:\s*["']?(?:Deployment|DaemonSet|StatefulSet|Replica\w+|Pod|HelmChart|HelmRelease)\b/
+/**
+ * Matches a line that starts with a template, such as `{{ include "dns" . }}`, which may produce any object.
+ */
+const templateLinePattern = /^\s*\{\{/m
 
-/** Checks whether a plugin, an import, a variable or another DNS server may resolve the names of Services. */
-function mayResolveServices(corefile: string): boolean {
-  const lines = stripComments(corefile).split('\n')
-  return lines.some((line) => {
-    if (resolvingPluginPattern.test(line) || placeholderPattern.test(line)) return true
-    // A line such as `forward . 8.8.8.8` has the plugin, a zone, and then the servers.
-    const [plugin = '', , ...servers] = line.split(/[\s{}]+/).filter(Boolean)
-    return (
-      ['forward', 'grpc'].includes(plugin) && !servers.every((server) => outsideServerPattern.test(server))
-    )
-  })
-}
-
-const corefileExample = (...plugins: readonly string[]): RuleExample =>
-  corednsExample({ overwriteConfig: `.:1053 {\n  ${plugins.join('\n  ')}\n}\n` })
+// The examples of the rules use these manifests.
+const sampleConfigMap = `apiVersion: v1\n${buildSampleManifest('ConfigMap')}`
+const sampleDeployment = `apiVersion: apps/v1\n${buildSampleManifest('Deployment')}`
+const sampleOverridesWithoutService = { controlPlane: { coredns: { overwriteManifests: sampleDeployment } } }
 
 const noKubernetesPluginRule: Rule = {
   id: 'coredns-no-kubernetes',
@@ -65,8 +60,8 @@ const noKubernetesPluginRule: Rule = {
   docs,
   check({ values }) {
     const corefile = read.string(values, overwriteConfigPath)
-    const isUsed = corefile !== '' && read.string(values, overwriteManifestsPath) === '' && needsDns(values)
-    if (!isUsed || mayResolveServices(corefile)) return []
+    const isCorefileUsed = corefile !== '' && read.string(values, overwriteManifestsPath) === ''
+    if (!isCorefileUsed || !isCorednsInUse(values) || mayResolveServices(corefile)) return []
     return [
       {
         paths: [overwriteConfigPath],
@@ -89,14 +84,6 @@ const noKubernetesPluginRule: Rule = {
   },
 }
 
-/** Matches a workload, or a template that may produce one. */
-const workloadPattern =
-  /\bkind["']?\s*:\s*["']?(?:Deployment|DaemonSet|StatefulSet|Replica\w+|Pod|HelmChart|HelmRelease)\b|^\s*\{\{/m
-
-const buildManifest = (kind: string): string =>
-  `kind: ${kind}\nmetadata:\n  name: coredns\n  namespace: kube-system\n`
-const configMap = `apiVersion: v1\n${buildManifest('ConfigMap')}`
-
 const noWorkloadRule: Rule = {
   id: 'coredns-no-workload',
   severity: 'warning',
@@ -105,14 +92,10 @@ const noWorkloadRule: Rule = {
   why: 'overwriteManifests replaces all manifests of CoreDNS, including its Deployment and its Service.',
   docs,
   check({ values }) {
-    const text = read.string(values, overwriteManifestsPath)
-    if (text === '' || !needsDns(values) || read.isTrue(values, [...paths.coredns, 'embedded'])) return []
-    // The user may also deploy CoreDNS with the manifests that are applied inside the virtual cluster.
-    const initManifests = ['manifests', 'manifestsTemplate'].map((key) =>
-      read.string(values, ['experimental', 'deploy', 'vcluster', key]),
-    )
-    const candidates = [text, ...initManifests.filter((manifest) => manifest.includes('coredns'))]
-    if (candidates.some((manifest) => workloadPattern.test(stripComments(manifest)))) return []
+    const manifestsText = read.string(values, overwriteManifestsPath)
+    const isEmbedded = read.isTrue(values, [...paths.coredns, 'embedded'])
+    if (manifestsText === '' || !isCorednsInUse(values) || isEmbedded) return []
+    if ([manifestsText, ...readInitTextsAboutCoredns(values)].some(mayContainWorkload)) return []
     return [
       {
         paths: [overwriteManifestsPath],
@@ -122,35 +105,14 @@ const noWorkloadRule: Rule = {
     ]
   },
   examples: {
-    bad: [corednsExample({ overwriteManifests: configMap })],
+    bad: [corednsExample({ overwriteManifests: sampleConfigMap })],
     good: [
       {},
-      corednsExample({
-        overwriteManifests: `${configMap}---\napiVersion: apps/v1\n${buildManifest('Deployment')}`,
-      }),
-      corednsExample({ overwriteManifests: configMap, embedded: true }),
+      corednsExample({ overwriteManifests: `${sampleConfigMap}---\n${sampleDeployment}` }),
+      corednsExample({ overwriteManifests: sampleConfigMap, embedded: true }),
     ],
   },
 }
-
-const mayEqual = (text: string, expected: string): boolean =>
-  text === expected || containsTextFilledLater(text)
-
-const mayBeDnsService = (object: JsonObject): boolean =>
-  mayEqual(read.string(object, ['kind']), 'Service') &&
-  mayEqual(read.string(object, ['metadata', 'name']), 'kube-dns') &&
-  mayEqual(read.string(object, ['metadata', 'namespace']), 'kube-system')
-
-/** Checks whether a document has the Service kube-dns, or may have it once it is complete. */
-const mayContainDnsService = ({ objects, errorMessage, mayHaveUnreadObjects }: InitManifest): boolean =>
-  mayHaveUnreadObjects || errorMessage !== null || objects.some(mayBeDnsService)
-
-const deployment = `apiVersion: apps/v1\n${buildManifest('Deployment')}`
-const buildService = (name: string, namespace = 'kube-system'): string =>
-  `apiVersion: v1\nkind: Service\nmetadata:\n  name: ${name}\n  namespace: ${namespace}\n`
-const manifestsExample = (...documents: readonly string[]): RuleExample =>
-  corednsExample({ overwriteManifests: documents.join('---\n') })
-const withoutService = { controlPlane: { coredns: { overwriteManifests: deployment } } }
 
 const noServiceRule: Rule = {
   id: 'coredns-no-service',
@@ -159,12 +121,13 @@ const noServiceRule: Rule = {
   why: 'overwriteManifests also replaces the Service kube-dns. vCluster writes its address into every pod, and creates no pod in the host cluster until it exists.',
   docs: [...docs, 'loft-sh/vcluster pkg/controllers/resources/pods/translate.go@v0.36.1'],
   check({ values }) {
-    const text = read.string(values, overwriteManifestsPath)
-    if (text === '' || !needsDns(values)) return []
-    // The Service may also come from the manifests or charts that are applied inside the virtual cluster.
-    const manifests = [...parseManifestsText(text, overwriteManifestsPath), ...listInitManifests(values)]
-    const hasDnsChart = /coredns|kube-dns/.test(JSON.stringify(read.list(values, initManifestPaths.helm)))
-    if (hasDnsChart || manifests.some(mayContainDnsService)) return []
+    const manifestsText = read.string(values, overwriteManifestsPath)
+    if (manifestsText === '' || !isCorednsInUse(values)) return []
+    const manifests = [
+      ...parseManifestsText(manifestsText, overwriteManifestsPath),
+      ...listInitManifests(values),
+    ]
+    if (hasDnsInitChart(values) || manifests.some(mayContainDnsService)) return []
     return [
       {
         paths: [overwriteManifestsPath],
@@ -175,16 +138,16 @@ const noServiceRule: Rule = {
   },
   examples: {
     bad: [
-      manifestsExample(deployment),
-      manifestsExample(deployment, buildService('coredns')),
-      manifestsExample(deployment, buildService('kube-dns', 'dns')),
+      manifestsExample(sampleDeployment),
+      manifestsExample(sampleDeployment, buildSampleService('coredns')),
+      manifestsExample(sampleDeployment, buildSampleService('kube-dns', 'dns')),
     ],
     good: [
       {},
-      manifestsExample(deployment, buildService('kube-dns')),
-      manifestsExample(deployment, buildService('${DNS_NAME}')),
-      buildInitManifestExample({ manifests: buildService('kube-dns') }, withoutService),
-      corednsExample({ overwriteManifests: deployment, enabled: false }),
+      manifestsExample(sampleDeployment, buildSampleService('kube-dns')),
+      manifestsExample(sampleDeployment, buildSampleService('${DNS_NAME}')),
+      buildInitManifestExample({ manifests: buildSampleService('kube-dns') }, sampleOverridesWithoutService),
+      corednsExample({ overwriteManifests: sampleDeployment, enabled: false }),
     ],
   },
 }
@@ -194,3 +157,92 @@ export const corednsOverwriteRules: readonly Rule[] = [
   noWorkloadRule,
   skipWithPrivateNodes(noServiceRule),
 ]
+
+/** CoreDNS is in use if it is enabled, and there can be pods that query it. */
+function isCorednsInUse(values: JsonObject): boolean {
+  return !isCorednsDisabled(values) && runsPods(values)
+}
+
+function stripComments(text: string): string {
+  return text.replaceAll(/#.*/g, '')
+}
+
+/** Checks whether a plugin, an import, a variable or another DNS server may resolve the names of Services. */
+function mayResolveServices(corefile: string): boolean {
+  const lines = stripComments(corefile).split('\n')
+  return lines.some(
+    (line) =>
+      resolvingPluginPattern.test(line) || placeholderPattern.test(line) || forwardsToCustomServer(line),
+  )
+}
+
+/** Checks a line such as `forward . 10.96.0.53`, which has the plugin, a zone, and then the servers. */
+function forwardsToCustomServer(line: string): boolean {
+  const [plugin, ...zoneAndServers] = line.split(/[\s{}]+/).filter(Boolean)
+  if (plugin !== 'forward' && plugin !== 'grpc') return false
+  const servers = zoneAndServers.slice(1)
+  return servers.some(mayKnowServices)
+}
+
+/**
+ * The DNS of the host cluster (`/etc/resolv.conf`) and public resolvers do not know the Services of the
+ * virtual cluster.
+ */
+function mayKnowServices(server: string): boolean {
+  return server !== '/etc/resolv.conf' && !publicResolverPattern.test(server)
+}
+
+/** Returns the unparsed text of each setting with init manifests that mentions CoreDNS. */
+function readInitTextsAboutCoredns(values: JsonObject): readonly string[] {
+  return ['manifests', 'manifestsTemplate']
+    .map((key) => read.string(values, ['experimental', 'deploy', 'vcluster', key]))
+    .filter((text) => text.includes('coredns'))
+}
+
+function mayContainWorkload(manifestsText: string): boolean {
+  const code = stripComments(manifestsText)
+  return workloadKindPattern.test(code) || templateLinePattern.test(code)
+}
+
+/**
+ * Checks whether a Helm chart that vCluster installs inside the virtual cluster mentions DNS, and so may
+ * bring the Service.
+ */
+function hasDnsInitChart(values: JsonObject): boolean {
+  const chartsText = JSON.stringify(read.list(values, initManifestPaths.helm))
+  return chartsText.includes('coredns') || chartsText.includes('kube-dns')
+}
+
+/** Checks whether a document has the Service kube-dns, or may have it in a part that we cannot read. */
+function mayContainDnsService({ objects, errorMessage, mayHaveUnreadObjects }: InitManifest): boolean {
+  return mayHaveUnreadObjects || errorMessage !== null || objects.some(mayBeDnsService)
+}
+
+function mayBeDnsService(object: JsonObject): boolean {
+  return (
+    isEqualOrPlaceholder(read.string(object, ['kind']), 'Service') &&
+    isEqualOrPlaceholder(read.string(object, ['metadata', 'name']), 'kube-dns') &&
+    isEqualOrPlaceholder(read.string(object, ['metadata', 'namespace']), 'kube-system')
+  )
+}
+
+/** A placeholder, such as `${DNS_NAME}`, may become the expected text. */
+function isEqualOrPlaceholder(text: string, expectedText: string): boolean {
+  return text === expectedText || containsTextFilledLater(text)
+}
+
+function corefileExample(...plugins: readonly string[]): RuleExample {
+  return corednsExample({ overwriteConfig: `.:1053 {\n  ${plugins.join('\n  ')}\n}\n` })
+}
+
+function manifestsExample(...documents: readonly string[]): RuleExample {
+  return corednsExample({ overwriteManifests: documents.join('---\n') })
+}
+
+function buildSampleManifest(kind: string): string {
+  return `kind: ${kind}\nmetadata:\n  name: coredns\n  namespace: kube-system\n`
+}
+
+function buildSampleService(name: string, namespace = 'kube-system'): string {
+  return `apiVersion: v1\nkind: Service\nmetadata:\n  name: ${name}\n  namespace: ${namespace}\n`
+}

@@ -3,74 +3,39 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule } from '../../engine/rule.ts'
+import type { RuleContext, RawFinding, RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check CoreDNS, the DNS server of the virtual cluster. It runs in its own pods, or "embedded" in
 // the control plane. Its configuration file is the Corefile.
 
+/** A block of the Corefile that starts with a line such as `example.com .:1053 {`. */
+interface ServerBlock {
+  readonly lineIndex: number
+  /** The text before the brace, such as `example.com .:1053`. */
+  readonly addresses: string
+}
+
 const enabledPath = [...paths.coredns, 'enabled']
 const embeddedPath = [...paths.coredns, 'embedded']
 const deploymentPath = [...paths.coredns, 'deployment']
+const overwriteConfigPath = [...paths.coredns, 'overwriteConfig']
 const resolveDnsPath = splitDottedPath('networking.resolveDNS')
 const hostFallbackPath = splitDottedPath('networking.advanced.fallbackHostCluster')
 const podSyncPath = splitDottedPath('sync.toHost.pods.enabled')
 const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx']
 
-/**
- * Checks whether tenants can run pods. Without synced pods or private nodes, the virtual cluster is only an
- * API, and nothing uses its DNS.
- */
-export const runsPods = (values: JsonObject): boolean =>
-  read.switchAsString(values, podSyncPath) !== 'false' ||
-  read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+/** An address without a port has this port. */
+const defaultDnsPort = '53'
+/** The Service kube-dns sends queries to this port of CoreDNS. */
+const serviceTargetPort = '1053'
 
-export const corednsExample = (settings: JsonObject, controlPlane: JsonObject = {}): RuleExample =>
-  ruleExample.controlPlane({ ...controlPlane, coredns: settings })
-
-const overwriteConfigPath = [...paths.coredns, 'overwriteConfig']
-
-/**
- * Finds the server blocks of a Corefile. Returns the index of the line that starts each block, and the
- * addresses on that line.
- */
-function findServerBlocks(
-  corefile: string,
-): readonly { readonly line: number; readonly addresses: string }[] {
-  let depth = 0
-  return corefile.split('\n').flatMap((text, line) => {
-    // Removes the comment, and environment variables such as {$PORT}, whose braces are not a block.
-    const code = (text.split('#')[0] ?? '').replaceAll(/\{[$%][^{}]*\}/g, '').trim()
-    // A snippet has its name in parentheses.
-    const isServer = depth === 0 && code.endsWith('{') && !code.startsWith('(')
-    const openedBraces = code.split('{').length - 1
-    const closedBraces = code.split('}').length - 1
-    depth += openedBraces - closedBraces
-    return isServer ? [{ line, addresses: code.slice(0, -1).trim() }] : []
-  })
-}
-
-/** Returns `1053` for `.:1053`, and the default port for an address without one. */
-const parsePort = (address: string): string => /:(\d+)$/.exec(address)?.[1] ?? '53'
-
-/**
- * Changes port 53 to 1053 in a Corefile. Addresses without a port are changed too, because 53 is the default.
- */
-function moveToServicePort(corefile: string): string {
-  const lines = corefile.split('\n')
-  for (const { line, addresses } of findServerBlocks(corefile)) {
-    const movedAddresses = addresses.replaceAll(/[^\s,]+/g, (address) =>
-      parsePort(address) === '53' ? `${address.replace(/:53$/, '')}:1053` : address,
-    )
-    lines[line] = (lines[line] ?? '').replace(addresses, movedAddresses)
-  }
-  return lines.join('\n')
-}
-
-const corefileExample = (server: string): RuleExample =>
-  corednsExample({
-    overwriteConfig: `${server} {\n  kubernetes cluster.local\n  forward . /etc/resolv.conf {\n    max_fails 0\n  }\n}\n`,
-  })
+/** Matches the port of an address, such as the `:1053` of `.:1053`. */
+const portPattern = /:(?<port>\d+)$/
+/** Matches each address in `example.com, dns://.:53`. */
+const addressPattern = /[^\s,]+/g
+/** Matches an environment variable, such as `{$PORT}`, whose braces are not a block. */
+const variablePattern = /\{[$%][^{}]*\}/g
 
 export const corednsRules: readonly Rule[] = [
   {
@@ -79,16 +44,16 @@ export const corednsRules: readonly Rule[] = [
     title: 'No DNS in the virtual cluster',
     why: 'Service names resolve only if you install your own DNS server.',
     docs,
-    check: ({ values }) =>
-      read.switchAsString(values, enabledPath) === 'false' && runsPods(values)
-        ? [
-            {
-              paths: [enabledPath],
-              message: t`CoreDNS is disabled, so Service names do not resolve.`,
-              fix: fix.toConfirm(t`Enable CoreDNS`, editValue.unset(enabledPath)),
-            },
-          ]
-        : [],
+    check({ values }) {
+      if (!isCorednsDisabled(values) || !runsPods(values)) return []
+      return [
+        {
+          paths: [enabledPath],
+          message: t`CoreDNS is disabled, so Service names do not resolve.`,
+          fix: fix.toConfirm(t`Enable CoreDNS`, editValue.unset(enabledPath)),
+        },
+      ]
+    },
     examples: {
       bad: [corednsExample({ enabled: false })],
       good: [
@@ -108,16 +73,17 @@ export const corednsRules: readonly Rule[] = [
     title: 'Embedded CoreDNS ignores these settings',
     why: 'It runs in the control-plane pods and has no Deployment of its own.',
     docs,
-    check: ({ values, overrides }) =>
-      read.isTrue(values, embeddedPath) && getAtPath(overrides, deploymentPath) !== undefined
-        ? [
-            {
-              paths: [deploymentPath],
-              message: t`CoreDNS runs inside the control-plane pods, so coredns.deployment has no effect.`,
-              fix: fix.safe(t`Remove the settings`, editValue.unset(deploymentPath)),
-            },
-          ]
-        : [],
+    check({ values, overrides }) {
+      const hasDeploymentSettings = getAtPath(overrides, deploymentPath) !== undefined
+      if (!read.isTrue(values, embeddedPath) || !hasDeploymentSettings) return []
+      return [
+        {
+          paths: [deploymentPath],
+          message: t`CoreDNS runs inside the control-plane pods, so coredns.deployment has no effect.`,
+          fix: fix.safe(t`Remove the settings`, editValue.unset(deploymentPath)),
+        },
+      ]
+    },
     examples: {
       bad: [corednsExample({ embedded: true, deployment: { replicas: 2 } })],
       good: [corednsExample({ deployment: { replicas: 2 } })],
@@ -129,15 +95,15 @@ export const corednsRules: readonly Rule[] = [
     title: 'Workloads can resolve Services of the host cluster',
     why: 'Names that the virtual cluster cannot resolve are forwarded to the DNS of the host cluster, which weakens isolation.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
-    check: ({ values }) =>
-      read.isTrue(values, hostFallbackPath)
-        ? [
-            {
-              paths: [hostFallbackPath],
-              message: t`CoreDNS forwards unknown names to the host cluster, so tenants can discover its Services.`,
-            },
-          ]
-        : [],
+    check({ values }) {
+      if (!read.isTrue(values, hostFallbackPath)) return []
+      return [
+        {
+          paths: [hostFallbackPath],
+          message: t`CoreDNS forwards unknown names to the host cluster, so tenants can discover its Services.`,
+        },
+      ]
+    },
     examples: {
       bad: [{ overrides: { networking: { advanced: { fallbackHostCluster: true } } } }],
       good: [{}],
@@ -149,30 +115,7 @@ export const corednsRules: readonly Rule[] = [
     title: 'CoreDNS listens on the wrong port',
     why: 'The Service kube-dns sends queries to port 1053 of CoreDNS. A server block without a port listens on port 53.',
     docs: ['loft-sh/vcluster pkg/coredns/template.go@v0.36.1', 'loft-sh/vcluster-docs PR 2336'],
-    check({ values }) {
-      const corefile = read.string(values, overwriteConfigPath)
-      const hasCustomService =
-        read.string(values, [...paths.coredns, 'overwriteManifests']) !== '' ||
-        read.list(values, [...paths.coredns, 'service', 'spec', 'ports']).length > 0
-      if (read.switchAsString(values, enabledPath) === 'false' || hasCustomService) return []
-      const ports = findServerBlocks(corefile).flatMap(({ addresses }) =>
-        addresses.split(/[\s,]+/).map(parsePort),
-      )
-      const hasVariable = corefile.includes('{$') // It may contain the port.
-      if (ports.length === 0 || ports.includes('1053') || hasVariable) return []
-      return [
-        {
-          paths: [overwriteConfigPath],
-          message: t`No server block listens on port 1053, so DNS queries get no answer.`,
-          ...(ports.includes('53') && {
-            fix: fix.safe(
-              t`Listen on port 1053`,
-              editValue.set(overwriteConfigPath, moveToServicePort(corefile)),
-            ),
-          }),
-        },
-      ]
-    },
+    check: checkListeningPort,
     examples: {
       bad: [
         corefileExample('.:53'),
@@ -195,16 +138,17 @@ export const corednsRules: readonly Rule[] = [
     title: 'Custom DNS rules have no effect',
     why: 'Only the embedded CoreDNS of the pro image supports them.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
-    check: ({ values }) =>
-      read.list(values, resolveDnsPath).length > 0 && !read.isTrue(values, embeddedPath)
-        ? [
-            {
-              paths: [resolveDnsPath, embeddedPath],
-              message: t`networking.resolveDNS has no effect: CoreDNS is not embedded.`,
-              fix: fix.toConfirm(t`Use embedded CoreDNS`, editValue.set(embeddedPath, true)),
-            },
-          ]
-        : [],
+    check({ values }) {
+      const hasDnsRules = read.list(values, resolveDnsPath).length > 0
+      if (!hasDnsRules || read.isTrue(values, embeddedPath)) return []
+      return [
+        {
+          paths: [resolveDnsPath, embeddedPath],
+          message: t`networking.resolveDNS has no effect: CoreDNS is not embedded.`,
+          fix: fix.toConfirm(t`Use embedded CoreDNS`, editValue.set(embeddedPath, true)),
+        },
+      ]
+    },
     examples: {
       bad: [
         {
@@ -217,3 +161,93 @@ export const corednsRules: readonly Rule[] = [
     },
   },
 ]
+
+/** CoreDNS runs unless it is explicitly switched off. */
+export function isCorednsDisabled(values: JsonObject): boolean {
+  return read.switchAsString(values, enabledPath) === 'false'
+}
+
+/**
+ * Checks whether tenants can run pods. Without synced pods or private nodes, the virtual cluster is only an
+ * API, and nothing uses its DNS.
+ */
+export function runsPods(values: JsonObject): boolean {
+  const syncsPods = read.switchAsString(values, podSyncPath) !== 'false'
+  return syncsPods || read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+}
+
+function checkListeningPort({ values }: RuleContext): readonly RawFinding[] {
+  const corefile = read.string(values, overwriteConfigPath)
+  const hasCustomService =
+    read.string(values, [...paths.coredns, 'overwriteManifests']) !== '' ||
+    read.list(values, [...paths.coredns, 'service', 'spec', 'ports']).length > 0
+  if (isCorednsDisabled(values) || hasCustomService) return []
+  const ports = findServerBlocks(corefile).flatMap(({ addresses }) =>
+    addresses.split(/[\s,]+/).map(parsePort),
+  )
+  const hasVariable = corefile.includes('{$') // It may contain the port.
+  if (ports.length === 0 || ports.includes(serviceTargetPort) || hasVariable) return []
+  const finding = {
+    paths: [overwriteConfigPath],
+    message: t`No server block listens on port 1053, so DNS queries get no answer.`,
+  }
+  if (!ports.includes(defaultDnsPort)) return [finding]
+  const edit = editValue.set(overwriteConfigPath, replaceDefaultPorts(corefile))
+  return [{ ...finding, fix: fix.safe(t`Listen on port 1053`, edit) }]
+}
+
+function findServerBlocks(corefile: string): readonly ServerBlock[] {
+  const blocks: ServerBlock[] = []
+  let braceDepth = 0
+  for (const [lineIndex, line] of corefile.split('\n').entries()) {
+    const [textBeforeComment = ''] = line.split('#')
+    const code = textBeforeComment.replaceAll(variablePattern, '').trim()
+    const startsTopLevelBlock = braceDepth === 0 && code.endsWith('{')
+    const isSnippet = code.startsWith('(') // such as `(shared) {`
+    if (startsTopLevelBlock && !isSnippet) blocks.push({ lineIndex, addresses: code.slice(0, -1).trim() })
+    braceDepth += countOccurrences(code, '{') - countOccurrences(code, '}')
+  }
+  return blocks
+}
+
+function countOccurrences(text: string, character: string): number {
+  return text.split(character).length - 1
+}
+
+/** Returns `1053` for `.:1053`, and the default port for an address without one. */
+function parsePort(address: string): string {
+  return portPattern.exec(address)?.groups?.['port'] ?? defaultDnsPort
+}
+
+/**
+ * Makes all servers on port 53 listen on the target port of the Service: `.:53` and `.` both become `.:1053`.
+ */
+function replaceDefaultPorts(corefile: string): string {
+  const lines = corefile.split('\n')
+  for (const { lineIndex, addresses } of findServerBlocks(corefile)) {
+    const newAddresses = addresses.replaceAll(addressPattern, replaceDefaultPort)
+    lines[lineIndex] = (lines[lineIndex] ?? '').replace(addresses, newAddresses)
+  }
+  return lines.join('\n')
+}
+
+function replaceDefaultPort(address: string): string {
+  if (parsePort(address) !== defaultDnsPort) return address
+  return `${address.replace(portPattern, '')}:${serviceTargetPort}`
+}
+
+/**
+ * Builds a rule example with settings for CoreDNS, and optionally with other settings under `controlPlane`.
+ */
+export function corednsExample(
+  corednsSettings: JsonObject,
+  otherControlPlaneSettings: JsonObject = {},
+): RuleExample {
+  return ruleExample.controlPlane({ ...otherControlPlaneSettings, coredns: corednsSettings })
+}
+
+function corefileExample(server: string): RuleExample {
+  return corednsExample({
+    overwriteConfig: `${server} {\n  kubernetes cluster.local\n  forward . /etc/resolv.conf {\n    max_fails 0\n  }\n}\n`,
+  })
+}

@@ -3,62 +3,32 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { isIpAddressForGo } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { isCorednsDisabled } from './coredns.ts'
+import type { JsonObject } from '../../../text/json.ts'
 
 // These rules check the setting `fallbackDns`. With network policies, CoreDNS asks the servers in it when the
 // DNS of the host cluster does not answer.
 
 const fallbackDnsPath = splitDottedPath('policies.networkPolicy.fallbackDns')
 const imagePath = [...paths.coredns, 'deployment', 'image']
-const corefileTemplate = 'loft-sh/vcluster pkg/coredns/template.go@v0.36.1'
+const corefileTemplateSource = 'loft-sh/vcluster pkg/coredns/template.go@v0.36.1'
 
-/** Returns the value of `fallbackDns`, or an empty string if the Corefile does not use it. */
-function readFallbackServers({ values }: RuleContext): string {
-  const isUnused =
-    !read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled')) ||
-    read.isTrue(values, splitDottedPath('networking.advanced.fallbackHostCluster')) ||
-    read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false' ||
-    ['overwriteConfig', 'overwriteManifests'].some(
-      (key) => read.string(values, [...paths.coredns, key]) !== '',
-    )
-  return isUnused ? '' : read.string(values, fallbackDnsPath).trim()
-}
-
-/**
- * Checks whether CoreDNS accepts this server: an IP address with an optional port, or a file such as
- * resolv.conf. The embedded CoreDNS can read the files of the control plane; otherwise it has only its own.
- * Sources: coredns/coredns plugin/pkg/parse/host.go and plugin/forward/setup.go, v1.8.4 to v1.14.2.
- */
-function isValidServer(text: string, isEmbedded: boolean): boolean {
-  // `tls://1.1.1.1` has a scheme; without one, the whole text is the address.
-  const [, scheme = 'dns', address = text] = /^([a-z\d]+):\/\/(.*)$/.exec(text) ?? []
-  if (scheme !== 'dns' && scheme !== 'tls') return false
-  if (address.startsWith('/')) return isEmbedded || /^\/etc\/(?:resolv\.conf$|coredns\/)/.test(address)
-  // Takes the host from `[2001:db8::1]:53` or `10.0.0.11:5353`, and removes an IPv6 zone such as `%eth0`.
-  const [, ipv6Host, hostBeforePort] = /^(?:\[([^\]]*)\](?::[^:]*)?|([^:]*):[^:]*)$/.exec(address) ?? []
-  const host = ipv6Host ?? hostBeforePort ?? address
-  return isIpAddressForGo(host.replace(/%[^%]*$/, ''))
-}
-
+/** Matches a server with a scheme, such as `tls://1.1.1.1`. */
+const schemeAndAddressPattern = /^(?<scheme>[a-z\d]+):\/\/(?<address>.*)$/
+/** Matches `[2001:db8::1]`, with or without a port. */
+const bracketedHostPattern = /^\[(?<host>[^\]]*)\](?::[^:]*)?$/
+/** Matches an address with exactly one colon, such as `10.0.0.11:5353`. */
+const hostAndPortPattern = /^(?<host>[^:]*):[^:]*$/
+/** Matches the zone of an IPv6 address, such as the `%eth0` of `fe80::1%eth0`. */
+const ipv6ZonePattern = /%[^%]*$/
+/** Matches `/etc/resolv.conf` and the files in `/etc/coredns`, which the pod of CoreDNS has. */
+const corednsFilePattern = /^\/etc\/(?:resolv\.conf$|coredns\/)/
+/** Matches `dns.example.org`. */
 const hostNamePattern = /^[a-z][-a-z\d.]*$/i
-
-const toSortableVersion = (major: number, minor: number, patch: number): number =>
-  major * 1e6 + minor * 1e3 + patch
-
-/** From 1.14.4 on, CoreDNS also accepts host names. The images of vCluster 0.36 are older. */
-function acceptsHostNames({ values }: RuleContext): boolean {
-  const image = read.string(values, imagePath)
-  if (image === '') return false
-  const versionMatch = /:v?(\d+)\.(\d+)\.(\d+)/.exec(image)
-  const [major = 0, minor = 0, patch = 0] = versionMatch?.slice(1).map(Number) ?? []
-  const isVersionUnknown = major === 0
-  return isVersionUnknown || toSortableVersion(major, minor, patch) >= toSortableVersion(1, 14, 4)
-}
-
-const networkPolicyExample = (settings: { readonly fallbackDns?: string }, coredns = {}): RuleExample => ({
-  overrides: { controlPlane: { coredns }, policies: { networkPolicy: { enabled: true, ...settings } } },
-})
+/** Matches the version in `coredns/coredns:1.14.4`. */
+const imageVersionPattern = /:v?(?<major>\d+)\.(?<minor>\d+)\.(?<patch>\d+)/
 
 export const dnsForwardingRules: readonly Rule[] = [
   {
@@ -66,7 +36,7 @@ export const dnsForwardingRules: readonly Rule[] = [
     severity: 'info',
     title: 'Queries may leak to a public DNS server',
     why: 'With network policies, CoreDNS asks the server in fallbackDns if the DNS of the host cluster does not answer. The default is a public server of Google.',
-    docs: [corefileTemplate, 'loft-sh/vcluster issue 1406'],
+    docs: [corefileTemplateSource, 'loft-sh/vcluster issue 1406'],
     check(context) {
       const servers = readFallbackServers(context)
       if (servers === '' || getAtPath(context.overrides, fallbackDnsPath) !== undefined) return []
@@ -87,26 +57,8 @@ export const dnsForwardingRules: readonly Rule[] = [
     severity: 'error',
     title: 'CoreDNS does not start with this DNS server',
     why: 'With network policies, the value is written to the Corefile. CoreDNS exits unless it consists of IP addresses with spaces between them, so the virtual cluster has no DNS.',
-    docs: [corefileTemplate, 'https://coredns.io/plugins/forward/'],
-    check(context) {
-      const servers = readFallbackServers(context)
-      const isValid = (text: string): boolean =>
-        isValidServer(text, read.isTrue(context.values, [...paths.coredns, 'embedded']))
-      const invalidServer = servers.split(/\s+/).find((text) => text !== '' && !isValid(text))
-      if (invalidServer === undefined) return []
-      if (acceptsHostNames(context) && hostNamePattern.test(invalidServer)) return []
-      const addresses = servers.split(/[\s,;]+/).filter(Boolean)
-      const spaceSeparated = addresses.join(' ')
-      return [
-        {
-          paths: [fallbackDnsPath],
-          message: t`CoreDNS exits, because "${invalidServer}" in fallbackDns is not an IP address.`,
-          ...(addresses.every(isValid) && {
-            fix: fix.safe(t`Use ${spaceSeparated}`, editValue.set(fallbackDnsPath, spaceSeparated)),
-          }),
-        },
-      ]
-    },
+    docs: [corefileTemplateSource, 'https://coredns.io/plugins/forward/'],
+    check: checkFallbackServersAreValid,
     examples: {
       bad: [
         ...[
@@ -141,3 +93,89 @@ export const dnsForwardingRules: readonly Rule[] = [
     },
   },
 ]
+
+/** Returns the value of `fallbackDns`, or an empty string if the Corefile does not use it. */
+function readFallbackServers({ values }: RuleContext): string {
+  const usesNetworkPolicy = read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled'))
+  const fallsBackToHostCluster = read.isTrue(
+    values,
+    splitDottedPath('networking.advanced.fallbackHostCluster'),
+  )
+  if (!usesNetworkPolicy || fallsBackToHostCluster || isCorednsDisabled(values)) return ''
+  const isCorefileReplaced = ['overwriteConfig', 'overwriteManifests'].some(
+    (key) => read.string(values, [...paths.coredns, key]) !== '',
+  )
+  return isCorefileReplaced ? '' : read.string(values, fallbackDnsPath).trim()
+}
+
+function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding[] {
+  const servers = readFallbackServers(context)
+  const invalidServer = servers
+    .split(/\s+/)
+    .find((server) => server !== '' && !isValidServer(context, server))
+  if (invalidServer === undefined) return []
+  if (mayAcceptHostNames(context) && hostNamePattern.test(invalidServer)) return []
+  const finding = {
+    paths: [fallbackDnsPath],
+    message: t`CoreDNS exits, because "${invalidServer}" in fallbackDns is not an IP address.`,
+  }
+  // There is a fix if only the separators are wrong, as in `10.0.0.10, 10.0.0.11`.
+  const addresses = servers.split(/[\s,;]+/).filter(Boolean)
+  if (!addresses.every((address) => isValidServer(context, address))) return [finding]
+  const correctedServers = addresses.join(' ')
+  return [
+    {
+      ...finding,
+      fix: fix.safe(t`Use ${correctedServers}`, editValue.set(fallbackDnsPath, correctedServers)),
+    },
+  ]
+}
+
+/**
+ * Checks whether CoreDNS accepts this server: an IP address with an optional port, or a file such as
+ * resolv.conf. The embedded CoreDNS can read the files of the control plane; otherwise it has only its own.
+ * Sources: coredns/coredns plugin/pkg/parse/host.go and plugin/forward/setup.go, v1.8.4 to v1.14.2.
+ */
+function isValidServer({ values }: RuleContext, server: string): boolean {
+  // Without a scheme, the whole text is the address.
+  const { scheme = 'dns', address = server } = schemeAndAddressPattern.exec(server)?.groups ?? {}
+  if (scheme !== 'dns' && scheme !== 'tls') return false
+  const isFile = address.startsWith('/')
+  if (!isFile) return isIpAddressForGo(stripPortAndZone(address))
+  const isEmbedded = read.isTrue(values, [...paths.coredns, 'embedded'])
+  return isEmbedded || corednsFilePattern.test(address)
+}
+
+/** Returns `10.0.0.11` for `10.0.0.11:5353`, and `fe80::1` for `[fe80::1%eth0]:53`. */
+function stripPortAndZone(address: string): string {
+  const match = bracketedHostPattern.exec(address) ?? hostAndPortPattern.exec(address)
+  const host = match?.groups?.['host'] ?? address
+  return host.replace(ipv6ZonePattern, '')
+}
+
+/**
+ * From 1.14.4 on, CoreDNS also accepts host names. The default images of vCluster 0.36 are older, but a
+ * custom image of unknown version may be new enough.
+ */
+function mayAcceptHostNames({ values }: RuleContext): boolean {
+  const customImage = read.string(values, imagePath)
+  if (customImage === '') return false
+  const { major = '0', minor = '0', patch = '0' } = imageVersionPattern.exec(customImage)?.groups ?? {}
+  const isVersionUnknown = Number(major) === 0
+  if (isVersionUnknown) return true
+  return toSortableVersion(Number(major), Number(minor), Number(patch)) >= toSortableVersion(1, 14, 4)
+}
+
+/** Returns 1,014,004 for version 1.14.4. */
+function toSortableVersion(major: number, minor: number, patch: number): number {
+  return major * 1e6 + minor * 1e3 + patch
+}
+
+function networkPolicyExample(policySettings: JsonObject, corednsSettings: JsonObject = {}): RuleExample {
+  return {
+    overrides: {
+      controlPlane: { coredns: corednsSettings },
+      policies: { networkPolicy: { enabled: true, ...policySettings } },
+    },
+  }
+}

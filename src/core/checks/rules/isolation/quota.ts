@@ -12,7 +12,7 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { detectLoadBalancerPlatform } from '../access/load-balancer.ts'
+import { detectLoadBalancerPlatform } from '../access/load-balancer-settings.ts'
 import { countFittingTenantPods, readWrittenQuota } from './quota-use.ts'
 
 // These rules check the ResourceQuota that the chart creates in the host cluster. It limits the tenants'

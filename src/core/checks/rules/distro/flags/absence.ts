@@ -2,58 +2,70 @@ import { t } from '../../../../../i18n/index.ts'
 import { findSimilarName } from '../../../../chart/catalog/fields.ts'
 import type { Availability, Options } from '../../../../chart/facts/kubernetes-options.ts'
 
-// These helpers look up a flag or a feature gate in a table of the Kubernetes versions that have it. `minor`
-// is the Kubernetes version of the virtual cluster (34 for 1.34), or null if it is unknown.
+// Looks up whether a Kubernetes version has an option, which is a command-line flag or a feature gate, and
+// words the message if it does not. `kubeMinor` is the Kubernetes version of the virtual cluster (34 for
+// 1.34), or null if we cannot tell.
+
+/** An option that the user gives to a component, but that its Kubernetes version does not have. */
+interface UnsupportedOption {
+  /** The name as the table spells it. */
+  readonly name: string
+  readonly nameAsWritten: string
+  readonly component: string
+  readonly kubeMinor: number | null
+  /** Whether the component is certain to exit because of the option. */
+  readonly isFatal: boolean
+}
 
 /** Checks whether the table lists all options of this Kubernetes version. */
-export const coversKubernetesVersion = ({ oldest, latest }: Options, minor: number | null): minor is number =>
-  minor !== null && oldest <= minor && minor <= latest
-
-/** `first` and `last` are the oldest and the newest Kubernetes version that has the option. */
-const isAvailable = ({ first = 0, last = Infinity }: Availability, minor: number | null): boolean =>
-  minor === null || (first <= minor && minor <= last)
+export function isTableCompleteForVersion(table: Options, kubeMinor: number | null): boolean {
+  return kubeMinor !== null && table.oldest <= kubeMinor && kubeMinor <= table.latest
+}
 
 /**
- * Checks whether this version lacks the option. If the version is unknown, only an option that no version has
- * is missing.
+ * Checks whether this Kubernetes version has the option. Without a version, it is enough that any version has
+ * it.
  */
-export function isOptionMissing({ byName }: Options, name: string, minor: number | null): boolean {
-  const availability = byName.get(name)
-  return !availability || !isAvailable(availability, minor)
+export function isOptionSupported(table: Options, name: string, kubeMinor: number | null): boolean {
+  const availability = table.byName.get(name)
+  return availability !== undefined && isAvailable(availability, kubeMinor)
 }
 
 /**
  * Returns the name that a misspelt option probably means. Returns null if none is similar, or if the name
  * exists in another version.
  */
-export function guessIntendedOption({ byName }: Options, name: string, minor: number | null): string | null {
-  if (byName.has(name)) return null
-  const availableNames = [...byName]
-    .filter(([, availability]) => isAvailable(availability, minor))
-    .map(([other]) => other)
+export function guessIntendedOption(table: Options, name: string, kubeMinor: number | null): string | null {
+  if (table.byName.has(name)) return null
+  const availableNames = [...table.byName]
+    .filter(([, availability]) => isAvailable(availability, kubeMinor))
+    .map(([availableName]) => availableName)
   return findSimilarName(name, availableNames)
 }
 
-/**
- * Says why this version lacks an option, and what that causes. `shown` is the name as the user wrote it.
- * `isFatal` means that the component is certain to fail.
- */
-export function describeMissingOption(
-  options: Options,
-  { name, shown, component }: { readonly name: string; readonly shown: string; readonly component: string },
-  minor: number | null,
-  isFatal: boolean,
+/** Returns a sentence such as `--port was removed in Kubernetes 1.24, so apiServer will not start.` */
+export function describeUnsupportedOption(table: Options, option: UnsupportedOption): string {
+  const reason = explainLackOfSupport(table, option)
+  return option.isFatal
+    ? t`${reason}, so ${option.component} will not start.`
+    : t`${reason}, so ${option.component} may not start.`
+}
+
+function explainLackOfSupport(
+  table: Options,
+  { name, nameAsWritten, kubeMinor, isFatal }: UnsupportedOption,
 ): string {
-  const { first = 0, last } = options.byName.get(name) ?? {}
-  const explainAbsence = (): string => {
-    if (minor !== null && minor < first)
-      return t`${shown} exists since Kubernetes 1.${first}, but the virtual cluster runs 1.${minor}`
-    if (last !== undefined) return t`${shown} was removed in Kubernetes 1.${last + 1}`
-    if (isFatal && minor !== null) return t`Kubernetes 1.${minor} does not know ${shown}`
-    return t`Kubernetes 1.${options.oldest} to 1.${options.latest} do not know ${shown}`
-  }
-  const reason = explainAbsence()
-  return isFatal
-    ? t`${reason}, so ${component} will not start.`
-    : t`${reason}, so ${component} may not start.`
+  const { first: firstMinor = 0, last: lastMinor } = table.byName.get(name) ?? {}
+  const isAddedLater = kubeMinor !== null && kubeMinor < firstMinor
+  if (isAddedLater)
+    return t`${nameAsWritten} exists since Kubernetes 1.${firstMinor}, but the virtual cluster runs 1.${kubeMinor}`
+  if (lastMinor !== undefined) return t`${nameAsWritten} was removed in Kubernetes 1.${lastMinor + 1}`
+  if (isFatal && kubeMinor !== null) return t`Kubernetes 1.${kubeMinor} does not know ${nameAsWritten}`
+  return t`Kubernetes 1.${table.oldest} to 1.${table.latest} do not know ${nameAsWritten}`
+}
+
+function isAvailable(availability: Availability, kubeMinor: number | null): boolean {
+  if (kubeMinor === null) return true
+  const { first: firstMinor = 0, last: lastMinor = Infinity } = availability
+  return firstMinor <= kubeMinor && kubeMinor <= lastMinor
 }

@@ -2,7 +2,7 @@ import { readArgs, takesNextItemAsValue } from '../../../../cluster/topology/arg
 import { resolveDistro } from '../../../../cluster/topology/distro.ts'
 import { paths } from '../../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../../config.ts'
-import type { Json, JsonArray, Path } from '../../../../text/json.ts'
+import type { JsonObject, Json, JsonArray, Path } from '../../../../text/json.ts'
 import { splitDottedPath, read } from '../../../../text/values/tree.ts'
 import type { RuleExample, RuleContext } from '../../../engine/rule.ts'
 import { editValue, editList } from '../../../engine/fixes.ts'
@@ -11,24 +11,26 @@ import { ruleExample } from '../../../engine/example.ts'
 // These helpers read and edit `extraArgs`: the command-line flags that the user gives to a Kubernetes
 // component of the virtual cluster.
 
-export const flagComponents = ['apiServer', 'controllerManager', 'scheduler'] as const
-export type Component = (typeof flagComponents)[number]
+/** The Kubernetes programs in the control plane, by their keys under `controlPlane.distro.k8s`. */
+export const kubernetesComponents = ['apiServer', 'controllerManager', 'scheduler'] as const
+export type KubernetesComponent = (typeof kubernetesComponents)[number]
 
-export const buildExtraArgsPath = (component: Component): Path => [...paths.k8sDistro, component, 'extraArgs']
-
-/** Returns `--v` for `--v=2`. */
-export const parseFlagName = (flag: Json): string =>
-  typeof flag === 'string' ? (flag.split('=')[0] ?? '').trim() : ''
-
-/** A flag in `extraArgs`, with its value. */
-export interface Flag {
-  readonly component: Component
+/** A well-formed flag in the `extraArgs` of a component. */
+export interface ComponentFlag {
+  readonly component: KubernetesComponent
+  /** The path of the list item at which the flag starts. */
   readonly path: Path
   /** The name without the leading dashes, and with `-` for `_`, as Kubernetes reads it. */
   readonly name: string
-  /** The whole flag, such as `--v=2`. */
+  /** The whole flag, such as `--v=2`, even if its name and value are two list items. */
   readonly text: string
 }
+
+/**
+ * The most findings that a rule about flags reports. Building a finding can be slow, and nobody would read
+ * more.
+ */
+export const maxFlagFindings = 20
 
 /** Each of these settings starts the scheduler. Source: loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1. */
 const schedulerSwitches = [
@@ -38,57 +40,86 @@ const schedulerSwitches = [
   'privateNodes.enabled',
 ].map(splitDottedPath)
 
+/** Matches the start of `--name` or `--name=value`. */
+const flagNamePattern = /^--(?<name>\w[\w.-]*)(?:=|$)/
+
 /**
- * Lists the extra flags of a component. The list is empty if the component does not run, or if a custom
- * command may start a different program.
+ * Lists the extra flags of a component, without malformed ones. The list is empty if the component does not
+ * run, or if a custom command may start a different program.
  */
 export function readComponentFlags(
   { values, chartMinor }: RuleContext,
-  component: Component,
-): readonly Flag[] {
+  component: KubernetesComponent,
+): readonly ComponentFlag[] {
   const listPath = buildExtraArgsPath(component)
-  const flags = read.list(values, listPath)
-  if (flags.length === 0 || resolveDistro(values, chartMinor) !== 'k8s') return []
-  const isRunning =
-    component === 'scheduler'
-      ? schedulerSwitches.some((path) => read.isTrue(values, path))
-      : read.switchAsString(values, [...paths.k8sDistro, component, 'enabled']) !== 'false'
-  const [program] = read.list(values, [...paths.k8sDistro, component, 'command'])
-  if (!isRunning || (typeof program === 'string' && !program.includes('kube-'))) return []
-  return readArgs(flags).flatMap(({ flag: text, index }) => {
-    if (typeof text !== 'string') return []
-    // Takes the name from `--name` or `--name=value`. Malformed flags are skipped.
-    const name = /^--(\w[\w.-]*)(?:=|$)/.exec(text)?.[1]?.replaceAll('_', '-')
-    return name === undefined ? [] : [{ component, path: [...listPath, String(index)], name, text }]
-  })
-}
+  const items = read.list(values, listPath)
+  if (items.length === 0 || resolveDistro(values, chartMinor) !== 'k8s') return []
+  if (!isComponentEnabled(values, component) || mayStartOtherProgram(values, component)) return []
 
-/**
- * Returns an edit that replaces a flag and its value, which may be the next item. If `flag` is null, the edit
- * removes the flag, or the whole list if it was the only one.
- */
-export function replaceFlag(context: RuleContext, path: Path, flag: string | null): Edit {
-  const listPath = path.slice(0, -1)
-  const items = read.list(context.values, listPath)
-  const index = Number(path.at(-1))
-  const itemCount = takesNextItemAsValue(items[index], items[index + 1]) ? 2 : 1
-  if (flag === null) {
-    const isOnlyFlag = items.length === itemCount
-    return isOnlyFlag ? editValue.unset(listPath) : editList.splice(context, path, itemCount, [])
+  const flags: ComponentFlag[] = []
+  for (const { flag: text, index } of readArgs(items)) {
+    if (typeof text !== 'string') continue
+    const name = flagNamePattern.exec(text)?.groups?.['name']
+    if (name === undefined) continue
+    flags.push({ component, path: [...listPath, String(index)], name: name.replaceAll('_', '-'), text })
   }
-  if (itemCount === 1) return editList.replace(context, path, flag)
-  // The new flag takes the place of the two removed items.
-  return editList.splice(context, path, itemCount, [flag])
+  return flags
+}
+
+function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
+  if (component === 'scheduler') return schedulerSwitches.some((path) => read.isTrue(values, path))
+  // The API server and the controller manager run unless they are switched off.
+  return read.switchAsString(values, [...paths.k8sDistro, component, 'enabled']) !== 'false'
 }
 
 /**
- * Limits the findings of one rule. Each costs a search for a similar name and a copy of the list, and nobody
- * would read more.
+ * Checks whether the component has a custom command that does not start a program such as `kube-apiserver`.
  */
-export const maxFlagFindings = 20
+function mayStartOtherProgram(values: JsonObject, component: KubernetesComponent): boolean {
+  const [program] = read.list(values, [...paths.k8sDistro, component, 'command'])
+  return typeof program === 'string' && !program.includes('kube-')
+}
+
+export function buildExtraArgsPath(component: KubernetesComponent): Path {
+  return [...paths.k8sDistro, component, 'extraArgs']
+}
+
+/**
+ * Returns the name of a flag as the user wrote it, with its dashes: `--v` for `--v=2`. Returns an empty
+ * string for an item that is no string.
+ */
+export function parseDashedFlagName(item: Json): string {
+  if (typeof item !== 'string') return ''
+  const [dashedName = ''] = item.split('=')
+  return dashedName.trim()
+}
+
+/** Returns an edit that replaces the flag at `itemPath`, together with its value. */
+export function buildReplaceFlagEdit(context: RuleContext, itemPath: Path, newFlagText: string): Edit {
+  const itemCount = countFlagItems(context.values, itemPath)
+  if (itemCount === 1) return editList.replace(context, itemPath, newFlagText)
+  return editList.splice(context, itemPath, itemCount, [newFlagText])
+}
+
+/**
+ * Returns an edit that removes the flag at `itemPath` with its value, or the whole list if it has no other
+ * flag.
+ */
+export function buildRemoveFlagEdit(context: RuleContext, itemPath: Path): Edit {
+  const listPath = itemPath.slice(0, -1)
+  const itemCount = countFlagItems(context.values, itemPath)
+  const isOnlyFlag = read.list(context.values, listPath).length === itemCount
+  return isOnlyFlag ? editValue.unset(listPath) : editList.splice(context, itemPath, itemCount, [])
+}
+
+/** A flag takes one item of the list (`--v=2`), or two (`--v`, `2`). */
+function countFlagItems(values: JsonObject, itemPath: Path): number {
+  const items = read.list(values, itemPath.slice(0, -1))
+  const index = Number(itemPath.at(-1))
+  return takesNextItemAsValue(items[index], items[index + 1]) ? 2 : 1
+}
 
 /** Builds a rule example with flags for the API server of the Kubernetes release `tag`. */
-export const apiFlagsExample = (tag: string, ...extraArgs: JsonArray): RuleExample => ({
-  chart: '0.36',
-  ...ruleExample.k8s({ image: { tag }, apiServer: { extraArgs } }),
-})
+export function apiFlagsExample(tag: string, ...extraArgs: JsonArray): RuleExample {
+  return { chart: '0.36', ...ruleExample.k8s({ image: { tag }, apiServer: { extraArgs } }) }
+}

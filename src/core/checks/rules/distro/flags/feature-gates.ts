@@ -3,26 +3,28 @@ import { resolveTenantKubernetesVersion } from '../../../../cluster/topology/kub
 import type { Edit } from '../../../../config.ts'
 import { getFeatureGates } from '../../../../chart/facts/kubernetes-options.ts'
 import { parseMinorNumber } from '../../../../text/formats/minor.ts'
-import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { fix } from '../../../engine/fixes.ts'
 import {
-  describeMissingOption,
-  coversKubernetesVersion,
-  isOptionMissing,
+  describeUnsupportedOption,
   guessIntendedOption,
+  isOptionSupported,
+  isTableCompleteForVersion,
 } from './absence.ts'
 import {
-  flagComponents,
-  type Flag,
-  readComponentFlags,
-  maxFlagFindings,
-  replaceFlag,
   apiFlagsExample,
+  buildRemoveFlagEdit,
+  buildReplaceFlagEdit,
+  type ComponentFlag,
+  type KubernetesComponent,
+  kubernetesComponents,
+  maxFlagFindings,
+  readComponentFlags,
 } from './extra-args.ts'
 
 // These rules check the `--feature-gates` flags against the Kubernetes version of the virtual cluster. A
 // component exits if it gets an unknown gate, or the wrong value for a gate that Kubernetes has locked.
-// `minor` is 34 for Kubernetes 1.34.
+// `kubeMinor` is 34 for Kubernetes 1.34.
 
 /** A feature gate in a flag, which lists several as `--feature-gates=A=true,kube:B=false`. */
 interface Gate {
@@ -32,94 +34,26 @@ interface Gate {
   readonly text: string
 }
 
-const readFlagValue = ({ text }: Flag): string => text.slice(text.indexOf('=') + 1).replaceAll(/["']/g, '')
-
-function parseGates(flag: Flag): readonly Gate[] {
-  if (flag.name !== 'feature-gates' || !flag.text.includes('=')) return []
-  return readFlagValue(flag)
-    .split(',')
-    .filter((text) => text.trim() !== '')
-    .map((text) => {
-      const [name = '', value = ''] = text.split('=').map((part) => part.trim())
-      return { name: name.replace(/^kube:/, ''), value: value.toLowerCase(), text }
-    })
-}
-
-/** Replaces the gates of a flag, or removes it if none are left. */
-const buildReplaceGatesEdit = (context: RuleContext, { path }: Flag, gates: readonly string[]): Edit =>
-  replaceFlag(context, path, gates.length > 0 ? `--feature-gates=${gates.join(',')}` : null)
-
-/**
- * Returns the minor version since which the gate is locked to the opposite value, or null. Go accepts several
- * spellings of true.
- */
-function findLockVersion({ name, value }: Gate, minor: number): number | null {
-  const { lockedFrom = Infinity, lockedTo } = getFeatureGates().byName.get(name) ?? {}
-  const isEnabled = /^(?:1|t|true)$/.test(value)
-  return lockedFrom <= minor && lockedTo !== isEnabled ? lockedFrom : null
-}
-
-/**
- * Reports the locked gates in a flag. The locks of `emulatedMinor` apply, which `--emulated-version` can set.
- */
-function checkLockedGates(
-  context: RuleContext,
-  flag: Flag,
-  minor: number,
-  emulatedMinor: number,
-): readonly RawFinding[] {
-  const gates = parseGates(flag)
-  const isLocked = (gate: Gate): boolean =>
-    !isOptionMissing(getFeatureGates(), gate.name, minor) && findLockVersion(gate, emulatedMinor) !== null
-  const lockedGates = gates.filter(isLocked)
-  const [firstLocked] = lockedGates
-  if (!firstLocked) return []
-  const names = [...new Set(lockedGates.map(({ name }) => name))].join(', ')
-  const remainingGates = gates.filter((gate) => !isLocked(gate)).map(({ text }) => text)
-  return [
-    {
-      paths: [flag.path],
-      message: t`${names} cannot be set to ${firstLocked.value} since Kubernetes 1.${findLockVersion(firstLocked, emulatedMinor) ?? minor}, so ${flag.component} will not start.`,
-      fix: fix.toConfirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingGates)),
-    },
-  ]
+interface ComponentVersion {
+  /** The version of the program, which decides which gates exist. */
+  readonly kubeMinor: number
+  /**
+   * The version that decides which gates are locked. It differs from `kubeMinor` only with
+   * `--emulated-version`.
+   */
+  readonly emulatedMinor: number
 }
 
 /** A name can have any length, so messages shorten it. */
 const maxShownNameLength = 70
-
-function reportUnknownGate(context: RuleContext, flag: Flag, gate: Gate, minor: number | null): RawFinding {
-  const { name } = gate
-  const table = getFeatureGates()
-  const gates = parseGates(flag)
-  const subject = { name, shown: name.slice(0, maxShownNameLength), component: flag.component }
-  const message = describeMissingOption(table, subject, minor, coversKubernetesVersion(table, minor))
-  const remainingGates = gates.filter((other) => other.name !== name).map(({ text }) => text)
-  const removeFix = fix.toConfirm(
-    t`Remove ${subject.shown}`,
-    buildReplaceGatesEdit(context, flag, remainingGates),
-  )
-  const intendedName = guessIntendedOption(table, name, minor)
-  if (intendedName === null) return { paths: [flag.path], message, fix: removeFix }
-  const problemWithSuggestion = {
-    paths: [flag.path],
-    message: `${message} ${t`Did you mean "${intendedName}"?`}`,
-  }
-  // Renaming would not help if the intended gate is locked to the other value.
-  if (minor !== null && findLockVersion({ ...gate, name: intendedName }, minor) !== null)
-    return { ...problemWithSuggestion, fix: removeFix }
-  const renamedGates = gates.map((other) =>
-    other.name === name ? other.text.replace(name, intendedName) : other.text,
-  )
-  const renameFix = fix.toConfirm(
-    t`Rename to ${intendedName}`,
-    buildReplaceGatesEdit(context, flag, renamedGates),
-  )
-  return { ...problemWithSuggestion, fix: renameFix, alternatives: [removeFix] }
-}
+/**
+ * Matches a plain name such as `WatchList`, but no placeholder such as `${GATE}`, which cannot be looked up.
+ */
+const plainGateNamePattern = /^\w+$/
+/** Go reads these values as true, in lowercase. */
+const trueSpellings = ['1', 't', 'true']
 
 const featureGateDocs = 'https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/'
-const featureGateExample = (tag: string, gates: string) => apiFlagsExample(tag, `--feature-gates=${gates}`)
 
 export const featureGateRules: readonly Rule[] = [
   {
@@ -130,16 +64,7 @@ export const featureGateRules: readonly Rule[] = [
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
     docs: [featureGateDocs, 'loft-sh/vcluster issue 4091'],
-    check: (context) =>
-      flagComponents.flatMap((component) => {
-        const flags = readComponentFlags(context, component)
-        const minor = flags.length > 0 ? resolveTenantKubernetesVersion(context).minor : null
-        if (minor === null) return []
-        const emulationFlag = flags.findLast(({ name }) => name === 'emulated-version')
-        const emulatedMinor =
-          (emulationFlag && parseMinorNumber(readFlagValue(emulationFlag).replace('kube=', ''))) ?? minor
-        return flags.flatMap((flag) => checkLockedGates(context, flag, minor, emulatedMinor))
-      }),
+    check: (context) => kubernetesComponents.flatMap((component) => checkLockedGates(context, component)),
     examples: {
       bad: [
         featureGateExample('v1.35.0', 'InPlacePodVerticalScaling=false'),
@@ -158,25 +83,15 @@ export const featureGateRules: readonly Rule[] = [
   {
     id: 'feature-gate-unknown',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: (context) =>
-      coversKubernetesVersion(getFeatureGates(), resolveTenantKubernetesVersion(context).minor)
-        ? 'error'
-        : 'warning',
+    severity(context) {
+      const kubeMinor = resolveTenantKubernetesVersion(context).minor
+      return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
+    },
     skipIfAmbiguous: 'distro',
     title: 'Unknown feature gate',
     why: 'A component exits at startup if it gets a feature gate that it does not know. Kubernetes removes gates, so this often happens after an upgrade.',
     docs: [featureGateDocs],
-    check(context) {
-      const gates = flagComponents
-        .flatMap((component) => readComponentFlags(context, component))
-        .flatMap((flag) => parseGates(flag).map((gate) => ({ flag, gate })))
-      if (gates.length === 0) return []
-      const { minor } = resolveTenantKubernetesVersion(context)
-      return gates
-        .filter(({ gate }) => /^\w+$/.test(gate.name) && isOptionMissing(getFeatureGates(), gate.name, minor))
-        .slice(0, maxFlagFindings)
-        .map(({ flag, gate }) => reportUnknownGate(context, flag, gate, minor))
-    },
+    check: checkUnknownGates,
     examples: {
       bad: [
         featureGateExample('v1.32.1', 'ValidatingAdmissionPolicy=true'),
@@ -191,3 +106,151 @@ export const featureGateRules: readonly Rule[] = [
     },
   },
 ]
+
+function checkLockedGates(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
+  const flags = readComponentFlags(context, component)
+  if (flags.length === 0) return []
+  const kubeMinor = resolveTenantKubernetesVersion(context).minor
+  if (kubeMinor === null) return []
+  const version = { kubeMinor, emulatedMinor: readEmulatedMinor(flags) ?? kubeMinor }
+  return flags.flatMap((flag) => checkLockedGatesInFlag(context, flag, version))
+}
+
+/** Returns 33 for `--emulated-version=1.33` or `--emulated-version=kube=1.33`, and null without that flag. */
+function readEmulatedMinor(flags: readonly ComponentFlag[]): number | null {
+  const emulationFlag = flags.findLast(({ name }) => name === 'emulated-version')
+  if (!emulationFlag) return null
+  return parseMinorNumber(readFlagValue(emulationFlag).replace('kube=', ''))
+}
+
+function checkLockedGatesInFlag(
+  context: RuleContext,
+  flag: ComponentFlag,
+  { kubeMinor, emulatedMinor }: ComponentVersion,
+): readonly RawFinding[] {
+  const gates = parseGates(flag)
+  const isLocked = (gate: Gate): boolean =>
+    isOptionSupported(getFeatureGates(), gate.name, kubeMinor) &&
+    findConflictingLockMinor(gate, emulatedMinor) !== null
+  const lockedGates = gates.filter(isLocked)
+  const [firstLockedGate] = lockedGates
+  if (!firstLockedGate) return []
+  const names = [...new Set(lockedGates.map(({ name }) => name))].join(', ')
+  const lockMinor = findConflictingLockMinor(firstLockedGate, emulatedMinor) ?? kubeMinor
+  const remainingTexts = gates.filter((gate) => !isLocked(gate)).map(({ text }) => text)
+  return [
+    {
+      paths: [flag.path],
+      message: t`${names} cannot be set to ${firstLockedGate.value} since Kubernetes 1.${lockMinor}, so ${flag.component} will not start.`,
+      fix: fix.toConfirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingTexts)),
+    },
+  ]
+}
+
+/**
+ * Returns the minor version since which the gate is locked to the opposite value, or null if `kubeMinor`
+ * accepts the value.
+ */
+function findConflictingLockMinor({ name, value }: Gate, kubeMinor: number): number | null {
+  const { lockedFrom: lockMinor = Infinity, lockedTo: lockedValue } = getFeatureGates().byName.get(name) ?? {}
+  const isEnabled = trueSpellings.includes(value)
+  const hasConflict = lockMinor <= kubeMinor && lockedValue !== isEnabled
+  return hasConflict ? lockMinor : null
+}
+
+function checkUnknownGates(context: RuleContext): readonly RawFinding[] {
+  const gatesWithFlags = kubernetesComponents
+    .flatMap((component) => readComponentFlags(context, component))
+    .flatMap((flag) => parseGates(flag).map((gate) => ({ flag, gate })))
+  if (gatesWithFlags.length === 0) return []
+  const kubeMinor = resolveTenantKubernetesVersion(context).minor
+  return gatesWithFlags
+    .filter(({ gate }) => plainGateNamePattern.test(gate.name))
+    .filter(({ gate }) => !isOptionSupported(getFeatureGates(), gate.name, kubeMinor))
+    .slice(0, maxFlagFindings)
+    .map(({ flag, gate }) => buildUnknownGateFinding(context, flag, gate, kubeMinor))
+}
+
+function buildUnknownGateFinding(
+  context: RuleContext,
+  flag: ComponentFlag,
+  gate: Gate,
+  kubeMinor: number | null,
+): RawFinding {
+  const { name } = gate
+  const gateTable = getFeatureGates()
+  const nameAsWritten = name.slice(0, maxShownNameLength)
+  const isFatal = isTableCompleteForVersion(gateTable, kubeMinor)
+  const message = describeUnsupportedOption(gateTable, {
+    name,
+    nameAsWritten,
+    component: flag.component,
+    kubeMinor,
+    isFatal,
+  })
+  const removeFix = fix.toConfirm(t`Remove ${nameAsWritten}`, buildRemoveGateEdit(context, flag, name))
+  const intendedName = guessIntendedOption(gateTable, name, kubeMinor)
+  if (intendedName === null) return { paths: [flag.path], message, fix: removeFix }
+
+  const finding = { paths: [flag.path], message: `${message} ${t`Did you mean "${intendedName}"?`}` }
+  // Renaming would not help if the intended gate is locked to the other value.
+  const intendedGate = { ...gate, name: intendedName }
+  const isIntendedGateLocked =
+    kubeMinor !== null && findConflictingLockMinor(intendedGate, kubeMinor) !== null
+  if (isIntendedGateLocked) return { ...finding, fix: removeFix }
+  const renameEdit = buildRenameGateEdit(context, flag, name, intendedName)
+  return {
+    ...finding,
+    fix: fix.toConfirm(t`Rename to ${intendedName}`, renameEdit),
+    alternatives: [removeFix],
+  }
+}
+
+function buildRemoveGateEdit(context: RuleContext, flag: ComponentFlag, name: string): Edit {
+  const otherGates = parseGates(flag).filter((gate) => gate.name !== name)
+  const remainingTexts = otherGates.map(({ text }) => text)
+  return buildReplaceGatesEdit(context, flag, remainingTexts)
+}
+
+function buildRenameGateEdit(
+  context: RuleContext,
+  flag: ComponentFlag,
+  oldName: string,
+  newName: string,
+): Edit {
+  const gateTexts = parseGates(flag).map(({ name, text }) =>
+    name === oldName ? text.replace(oldName, newName) : text,
+  )
+  return buildReplaceGatesEdit(context, flag, gateTexts)
+}
+
+/** Replaces the gates of a flag, or removes the flag if no gate is left. */
+function buildReplaceGatesEdit(
+  context: RuleContext,
+  { path }: ComponentFlag,
+  gateTexts: readonly string[],
+): Edit {
+  if (gateTexts.length === 0) return buildRemoveFlagEdit(context, path)
+  return buildReplaceFlagEdit(context, path, `--feature-gates=${gateTexts.join(',')}`)
+}
+
+/** Lists the gates of a `--feature-gates` flag. The list is empty for any other flag. */
+function parseGates(flag: ComponentFlag): readonly Gate[] {
+  if (flag.name !== 'feature-gates' || !flag.text.includes('=')) return []
+  return readFlagValue(flag)
+    .split(',')
+    .filter((text) => text.trim() !== '')
+    .map((text) => {
+      const [name = '', value = ''] = text.split('=').map((part) => part.trim())
+      return { name: name.replace(/^kube:/, ''), value: value.toLowerCase(), text }
+    })
+}
+
+/** Returns the text after the first `=`, without quotes. */
+function readFlagValue({ text }: ComponentFlag): string {
+  return text.slice(text.indexOf('=') + 1).replaceAll(/["']/g, '')
+}
+
+function featureGateExample(tag: string, flagValue: string): RuleExample {
+  return apiFlagsExample(tag, `--feature-gates=${flagValue}`)
+}

@@ -1,204 +1,54 @@
 import { t } from '../../../../../i18n/index.ts'
 import { paths } from '../../../../cluster/topology/paths.ts'
 import type { JsonArray, JsonObject } from '../../../../text/json.ts'
-import { getAtPath, read } from '../../../../text/values/tree.ts'
+import { read } from '../../../../text/values/tree.ts'
 import { editList, fix, toValidObjectName } from '../../../engine/fixes.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
+import { findMissingFileCause, type MissingFileCause } from './container-files.ts'
 import {
-  type Component,
-  type Flag,
-  flagComponents,
-  readComponentFlags,
+  buildRemoveFlagEdit,
+  type ComponentFlag,
+  type KubernetesComponent,
+  kubernetesComponents,
   maxFlagFindings,
-  replaceFlag,
+  readComponentFlags,
 } from './extra-args.ts'
 import { getBaseName } from '../../../../text/basics.ts'
-import { listChartMountPaths } from '../../persistence/pod-volumes.ts'
 
-// Some flags of the Kubernetes components name a file, such as `--audit-policy-file`. This rule checks that
-// the file exists in the control-plane container, usually because a volume is mounted there.
+// Some flags of the API server, the controller manager and the scheduler name a file, such as
+// `--audit-policy-file`. This rule checks that the file exists in the control-plane container, usually
+// because a volume is mounted there. It is not enabled for Standalone and Docker, which read files of their
+// machine that the values do not show.
 
 /**
- * Matches the flags whose value is a file that is read at startup, such as `audit-policy-file`, `etcd-cafile`
- * and `kubeconfig`, but not `log-file`. Source: `--help` of the three programs in Kubernetes 1.34.
+ * Match the flags whose value is a file that is read at startup. Source: `--help` of the three components in
+ * Kubernetes 1.34.
  */
-const fileFlagPattern =
-  /^(?!log-file$)(?:.*(?:-file|-(?:ca|cert|key)file|-filepath-\w+)|(?:.*-)?(?:kube)?config|kubelet-(?:certificate-authority|client-certificate|client-key)|tls-sni-cert-key)$/
+const fileFlagPatterns = [
+  /-(?:ca|cert|key)?file$/, // audit-policy-file, etcd-cafile
+  /-filepath-\w+$/, // pv-recycler-pod-template-filepath-nfs
+  /(?:^|-)(?:kube)?config$/, // encryption-provider-config, kubeconfig
+  /^kubelet-(?:certificate-authority|client-certificate|client-key)$/,
+  /^tls-sni-cert-key$/,
+]
 
 /** For these flags, every repetition takes effect, not only the last one. */
 const repeatableFlags = ['service-account-key-file', 'tls-sni-cert-key']
 
-/**
- * Matches the files that the image, the kubelet or Vault's sidecar provides. Source: loft-sh/vcluster
- * Dockerfile.release@v0.36.1.
- */
-const builtInFilePattern =
-  /^\/(?:dev|proc|vault|(?:var\/)?run\/secrets|usr\/share\/ca-certificates)\/|^\/etc\/ssl[\d.]*\/(?:cert\.pem|certs\/ca-cert)/
+/** Matches the flags whose file is no secret, such as `audit-policy-file` and `client-ca-file`. */
+const nonSecretFlagPattern = /^audit-policy|ca-?file$|authority$/
+/** Matches an absolute path without a variable or a template, such as `/etc/audit/policy.yaml`. */
+const literalAbsolutePathPattern = /^\/[^${]*$/
+/** Matches `//`, `/./` and `/../`. */
+const unnormalisedSegmentPattern = /\/\.{0,2}\//
+/** Matches the official images, such as `loft-sh/vcluster-pro`. */
+const officialRepositoryPattern = /(?:^|\/)vcluster(?:-pro|-oss)?(?:-fips)?$/
 
-const isBelow = (file: string, folder: string): boolean => `${file}/`.startsWith(`${folder}/`)
-const readMountPath = (mount: JsonObject): string => read.string(mount, ['mountPath']).replace(/\/$/, '')
-
-/**
- * Lists the absolute file paths in a flag. Paths with a variable or a template are skipped, because their
- * value is unknown.
- */
-function parseFilePaths({ name, text }: Flag): readonly string[] {
-  // `--runtime-config` ends like a file flag, but lists APIs.
-  const isFileFlag = fileFlagPattern.test(name) && !name.startsWith('runtime-')
-  const value = isFileFlag ? text.slice(text.indexOf('=') + 1) : ''
-  // This flag has the form `certificate,key:domains`.
-  const files = name === 'tls-sni-cert-key' ? (value.split(':')[0] ?? '').split(',') : [value]
-  return files.filter((file) => {
-    const isAbsoluteLiteral = /^\/[^${]*$/.test(file)
-    const hasDetour = /\/\.{0,2}\//.test(file) // `//`, `/./` or `/../`
-    return isAbsoluteLiteral && !hasDetour
-  })
-}
-
-/** Lists the files in a volume. Returns null if the values do not show them. */
-function listVolumeFiles(
-  { values, renderedChart }: RuleContext,
-  volume: JsonObject,
-): readonly string[] | null {
-  if ('emptyDir' in volume) {
-    // It starts empty, but another container may write files to it.
-    const otherContainerPaths = ['initContainers', 'sidecarContainers'].map((key) => [
-      ...paths.controlPlaneStatefulSet,
-      key,
-    ])
-    return otherContainerPaths.some((path) => read.list(values, path).length > 0) ? null : []
-  }
-  const items = ['configMap', 'secret', 'downwardAPI'].flatMap((key) =>
-    read.objectList(volume, [key, 'items']),
-  )
-  const annotations = read.object(values, [...paths.controlPlaneStatefulSet, 'pods', 'annotations'])
-  // An item of the downward API that refers to `metadata.annotations['key']` needs that annotation on the
-  // pod.
-  const hasSource = (item: JsonObject): boolean => {
-    const [, key] =
-      /^metadata\.annotations\['([\w-]+)'\]$/.exec(read.string(item, ['fieldRef', 'fieldPath'])) ?? []
-    return key === undefined || key in annotations
-  }
-  if (items.length > 0) return items.filter(hasSource).map((item) => read.string(item, ['path']))
-  const name = getAtPath(volume, ['configMap', 'name'])
-  const renderedConfigMap = renderedChart?.objects.find(
-    (object) => object['kind'] === 'ConfigMap' && read.string(object, ['metadata', 'name']) === name,
-  )
-  return renderedConfigMap
-    ? ['data', 'binaryData'].flatMap((key) => Object.keys(read.object(renderedConfigMap, [key])))
-    : null
-}
-
-/** Says why the container lacks a file. Returns null if it has the file or may have it. */
-function explainMissingFile(
-  context: RuleContext,
-  flag: string,
-  file: string,
-): { text: string; isMounted: boolean } | null {
-  const { values } = context
-  // Of the mounts that contain the file, the deepest one counts.
-  const [mount] = read
-    .objectList(values, paths.addVolumeMounts)
-    .filter((candidate) => readMountPath(candidate) !== '' && isBelow(file, readMountPath(candidate)))
-    .toSorted((a, b) => readMountPath(b).length - readMountPath(a).length)
-  if (!mount) {
-    const isProvided =
-      builtInFilePattern.test(file) || listChartMountPaths(context).some((folder) => isBelow(file, folder))
-    return isProvided
-      ? null
-      : { text: t`${flag} names ${file}, but no volume is mounted there.`, isMounted: false }
-  }
-  const name = read.string(mount, ['name'])
-  const volume = read.objectList(values, paths.addVolumes).find((candidate) => candidate['name'] === name)
-  const pathBelowMount = file.slice(readMountPath(mount).length)
-  const pathInVolume = (read.string(mount, ['subPath']) + pathBelowMount).replace(/^\//, '')
-  if (!volume || 'subPathExpr' in mount) return null
-  if (pathInVolume === '' && ['configMap', 'secret', 'projected', 'downwardAPI'].some((key) => key in volume))
-    return { text: t`${flag} names ${file}, which is the folder of the volume "${name}".`, isMounted: true }
-  const volumeFiles = listVolumeFiles(context, volume)
-  if (volumeFiles === null || volumeFiles.some((path) => path === pathInVolume || path.includes('{{')))
-    return null
-  return { text: t`${flag} names ${file}, but the volume "${name}" has no such file.`, isMounted: true }
-}
-
-/**
- * The fix mounts only the file, because a folder could hide other files. It prefers a Secret, as most of
- * these files contain keys or tokens.
- */
-function buildMountFix(context: RuleContext, flag: Flag, file: string): Fix {
-  const key = getBaseName(file)
-  const volumeNames = read.objectList(context.values, paths.addVolumes).map((volume) => volume['name'])
-  // A volume name may have 63 characters, and needs room for the suffix.
-  const preferredName = toValidObjectName(flag.name).slice(0, 55)
-  const name = volumeNames.includes(preferredName) ? `${preferredName}-${volumeNames.length}` : preferredName
-  const items = [{ key, path: key }]
-  const isPublic = /^audit-policy|ca-?file$|authority$/.test(flag.name)
-  return fix.toConfirm(
-    isPublic ? t`Mount it from the ConfigMap ${name}` : t`Mount it from the Secret ${name}`,
-    editList.append(context, paths.addVolumes, {
-      name,
-      ...(isPublic ? { configMap: { name, items } } : { secret: { secretName: name, items } }),
-    }),
-    editList.append(context, paths.addVolumeMounts, { name, mountPath: file, subPath: key, readOnly: true }),
-  )
-}
-
-/** A custom image or command may provide the file without a volume. */
-function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
-  if (read.list(values, [...paths.controlPlaneStatefulSet, 'command']).length > 0) return true
-  const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
-  const repository =
-    read.string(values, repositoryPath) || read.string(catalog.defaults, repositoryPath) || 'vcluster'
-  return !/(?:^|\/)vcluster(?:-pro|-oss)?(?:-fips)?$/.test(repository)
-}
-
-function checkComponentFiles(context: RuleContext, component: Component): readonly RawFinding[] {
-  const flags = readComponentFlags(context, component)
-  const lastFlagByName = new Map(flags.map((flag) => [flag.name, flag]))
-  return flags
-    .filter((flag) => lastFlagByName.get(flag.name) === flag || repeatableFlags.includes(flag.name))
-    .flatMap((flag) => parseFilePaths(flag).map((file) => ({ flag, file })))
-    .slice(0, maxFlagFindings)
-    .flatMap(({ flag, file }): readonly RawFinding[] => {
-      const missingFile = explainMissingFile(context, `--${flag.name}`, file)
-      if (!missingFile) return []
-      const removeFix = fix.toConfirm(t`Remove ${`--${flag.name}`}`, replaceFlag(context, flag.path, null))
-      const problem = { paths: [flag.path], message: missingFile.text }
-      if (missingFile.isMounted || file.endsWith('/')) return [{ ...problem, fix: removeFix }]
-      const severity = hasCustomImageOrCommand(context) ? 'warning' : 'error'
-      return [{ ...problem, severity, fix: buildMountFix(context, flag, file), alternatives: [removeFix] }]
-    })
-}
-
-const flagExample = (
-  component: Component,
-  extraArgs: JsonArray,
-  volume?: JsonObject,
-  mount?: JsonObject,
-): RuleExample => ({
-  overrides: {
-    controlPlane: {
-      distro: { k8s: { [component]: { extraArgs } } },
-      ...(volume && {
-        statefulSet: {
-          persistence: {
-            addVolumes: [{ name: 'audit', ...volume }],
-            addVolumeMounts: [{ name: 'audit', mountPath: '/etc/audit', ...mount }],
-          },
-        },
-      }),
-    },
-  },
-})
+/** A volume name may have 63 characters, and needs room for a suffix. */
+const maxVolumeBaseNameLength = 55
 
 const auditFlags = ['--audit-policy-file=/etc/audit/policy.yaml', '--audit-log-path=-']
-const buildConfigMapVolume = (...files: readonly string[]): JsonObject => ({
-  configMap: { name: 'audit', ...(files.length > 0 && { items: files.map((key) => ({ key, path: key })) }) },
-})
 
-/**
- * The rule skips Standalone and Docker. They read the files of their machine, which the values do not show.
- */
 export const flagFileMissingRule: Rule = {
   id: 'flag-file-missing',
   severity: 'error',
@@ -208,28 +58,33 @@ export const flagFileMissingRule: Rule = {
     'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1',
     'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1',
   ],
-  check: (context) => flagComponents.flatMap((component) => checkComponentFiles(context, component)),
+  check: (context) => kubernetesComponents.flatMap((component) => checkComponentFiles(context, component)),
   examples: {
     bad: [
       flagExample('apiServer', auditFlags),
       flagExample('apiServer', ['--encryption-provider-config', '/etc/encryption/config.yaml']),
       flagExample('controllerManager', ['--cluster-signing-cert-file=/etc/signing/ca.crt']),
-      flagExample('apiServer', auditFlags, buildConfigMapVolume(), { mountPath: '/etc/aud' }),
-      flagExample('apiServer', auditFlags, buildConfigMapVolume(), { mountPath: '/etc/audit/policy.yaml' }),
-      flagExample('apiServer', auditFlags, buildConfigMapVolume('audit.yaml')),
-      flagExample('apiServer', auditFlags, { emptyDir: {} }),
-      flagExample('apiServer', auditFlags, {
-        downwardAPI: {
-          items: [{ path: 'policy.yaml', fieldRef: { fieldPath: "metadata.annotations['a']" } }],
+      auditVolumeExample({ volume: buildConfigMapVolume(), mount: { mountPath: '/etc/aud' } }),
+      auditVolumeExample({ volume: buildConfigMapVolume(), mount: { mountPath: '/etc/audit/policy.yaml' } }),
+      auditVolumeExample({ volume: buildConfigMapVolume('audit.yaml') }),
+      auditVolumeExample({ volume: { emptyDir: {} } }),
+      auditVolumeExample({
+        volume: {
+          downwardAPI: {
+            items: [{ path: 'policy.yaml', fieldRef: { fieldPath: "metadata.annotations['a']" } }],
+          },
         },
       }),
     ],
     good: [
-      flagExample('apiServer', auditFlags, buildConfigMapVolume()),
-      flagExample('apiServer', auditFlags, buildConfigMapVolume('policy.yaml'), { mountPath: '/etc/audit/' }),
-      flagExample('apiServer', auditFlags, buildConfigMapVolume('a'), {
-        mountPath: '/etc/audit/policy.yaml',
-        subPath: 'a',
+      auditVolumeExample({ volume: buildConfigMapVolume() }),
+      auditVolumeExample({
+        volume: buildConfigMapVolume('policy.yaml'),
+        mount: { mountPath: '/etc/audit/' },
+      }),
+      auditVolumeExample({
+        volume: buildConfigMapVolume('a'),
+        mount: { mountPath: '/etc/audit/policy.yaml', subPath: 'a' },
       }),
       flagExample('apiServer', [
         '--kubelet-certificate-authority=/data/pki/ca.crt',
@@ -239,4 +94,128 @@ export const flagFileMissingRule: Rule = {
       {},
     ],
   },
+}
+
+function checkComponentFiles(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
+  const flags = readComponentFlags(context, component)
+  const lastFlagByName = new Map(flags.map((flag) => [flag.name, flag]))
+  const effectiveFlags = flags.filter(
+    (flag) => lastFlagByName.get(flag.name) === flag || repeatableFlags.includes(flag.name),
+  )
+  const namedFiles = effectiveFlags.flatMap((flag) =>
+    listFilePaths(flag).map((filePath) => ({ flag, filePath })),
+  )
+  // Each file gives at most one finding, so limiting the files also limits the findings.
+  return namedFiles
+    .slice(0, maxFlagFindings)
+    .flatMap(({ flag, filePath }) => checkFile(context, flag, filePath))
+}
+
+/**
+ * Lists the files that a flag names, as far as their paths can be compared with those of the mounts. That
+ * excludes relative paths, variables, templates and segments such as `..`.
+ */
+function listFilePaths({ name, text }: ComponentFlag): readonly string[] {
+  if (!isFileFlag(name)) return []
+  const value = text.slice(text.indexOf('=') + 1)
+  const filePaths = name === 'tls-sni-cert-key' ? parseSniFilePaths(value) : [value]
+  return filePaths.filter(
+    (filePath) => literalAbsolutePathPattern.test(filePath) && !unnormalisedSegmentPattern.test(filePath),
+  )
+}
+
+function isFileFlag(name: string): boolean {
+  // These only look like such flags: `--log-file` is written and not read, and `--runtime-config` lists APIs.
+  if (name === 'log-file' || name.startsWith('runtime-')) return false
+  return fileFlagPatterns.some((pattern) => pattern.test(name))
+}
+
+/** Returns both files of a value in the form `certificate,key:domains`. */
+function parseSniFilePaths(value: string): readonly string[] {
+  const [fileList = ''] = value.split(':')
+  return fileList.split(',')
+}
+
+function checkFile(context: RuleContext, flag: ComponentFlag, filePath: string): readonly RawFinding[] {
+  const cause = findMissingFileCause(context, filePath)
+  if (!cause) return []
+  const dashedName = `--${flag.name}`
+  const finding = { paths: [flag.path], message: describeMissingFile(dashedName, filePath, cause) }
+  const removeFix = fix.toConfirm(t`Remove ${dashedName}`, buildRemoveFlagEdit(context, flag.path))
+  const canMountFile = cause.kind === 'no-mount' && !filePath.endsWith('/')
+  if (!canMountFile) return [{ ...finding, fix: removeFix }]
+  const severity = hasCustomImageOrCommand(context) ? 'warning' : 'error'
+  return [{ ...finding, severity, fix: buildMountFix(context, flag, filePath), alternatives: [removeFix] }]
+}
+
+function describeMissingFile(dashedName: string, filePath: string, cause: MissingFileCause): string {
+  switch (cause.kind) {
+    case 'no-mount':
+      return t`${dashedName} names ${filePath}, but no volume is mounted there.`
+    case 'is-volume-folder':
+      return t`${dashedName} names ${filePath}, which is the folder of the volume "${cause.volumeName}".`
+    case 'not-in-volume':
+      return t`${dashedName} names ${filePath}, but the volume "${cause.volumeName}" has no such file.`
+  }
+}
+
+/** A custom image or command may provide the file without a volume. */
+function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
+  if (read.list(values, [...paths.controlPlaneStatefulSet, 'command']).length > 0) return true
+  const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
+  const repository =
+    read.string(values, repositoryPath) || read.string(catalog.defaults, repositoryPath) || 'vcluster'
+  return !officialRepositoryPattern.test(repository)
+}
+
+/**
+ * The fix mounts only the file, because a folder could hide other files. It prefers a Secret, as most of
+ * these files contain keys or tokens.
+ */
+function buildMountFix(context: RuleContext, flag: ComponentFlag, filePath: string): Fix {
+  const name = chooseVolumeName(context.values, flag)
+  const fileName = getBaseName(filePath)
+  const items = [{ key: fileName, path: fileName }]
+  const usesConfigMap = nonSecretFlagPattern.test(flag.name)
+  const volume = usesConfigMap
+    ? { name, configMap: { name, items } }
+    : { name, secret: { secretName: name, items } }
+  const mount = { name, mountPath: filePath, subPath: fileName, readOnly: true }
+  return fix.toConfirm(
+    usesConfigMap ? t`Mount it from the ConfigMap ${name}` : t`Mount it from the Secret ${name}`,
+    editList.append(context, paths.addVolumes, volume),
+    editList.append(context, paths.addVolumeMounts, mount),
+  )
+}
+
+/** Names a new volume after its flag, and appends a number if that name is taken. */
+function chooseVolumeName(values: JsonObject, flag: ComponentFlag): string {
+  const takenNames = read.objectList(values, paths.addVolumes).map((volume) => volume['name'])
+  const baseName = toValidObjectName(flag.name).slice(0, maxVolumeBaseNameLength)
+  return takenNames.includes(baseName) ? `${baseName}-${takenNames.length}` : baseName
+}
+
+function flagExample(component: KubernetesComponent, extraArgs: JsonArray): RuleExample {
+  return { overrides: { controlPlane: { distro: { k8s: { [component]: { extraArgs } } } } } }
+}
+
+/** Builds an example whose audit policy is meant to come from a volume at `/etc/audit`. */
+function auditVolumeExample({
+  volume,
+  mount,
+}: {
+  readonly volume: JsonObject
+  readonly mount?: JsonObject
+}): RuleExample {
+  const persistence = {
+    addVolumes: [{ name: 'audit', ...volume }],
+    addVolumeMounts: [{ name: 'audit', mountPath: '/etc/audit', ...mount }],
+  }
+  const distro = { k8s: { apiServer: { extraArgs: auditFlags } } }
+  return { overrides: { controlPlane: { distro, statefulSet: { persistence } } } }
+}
+
+function buildConfigMapVolume(...fileNames: readonly string[]): JsonObject {
+  if (fileNames.length === 0) return { configMap: { name: 'audit' } }
+  return { configMap: { name: 'audit', items: fileNames.map((key) => ({ key, path: key })) } }
 }

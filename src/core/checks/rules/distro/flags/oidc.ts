@@ -4,40 +4,21 @@ import { findMissingOidcFlags } from '../../../../cluster/topology/missing-value
 import { fix } from '../../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { ruleExample } from '../../../engine/example.ts'
-import { type Flag, readComponentFlags, replaceFlag } from './extra-args.ts'
+import { buildReplaceFlagEdit, type ComponentFlag, readComponentFlags } from './extra-args.ts'
 
 // This rule checks the `--oidc-*` flags, with which the API server of the virtual cluster accepts logins
 // through OpenID Connect.
 
-const issuerFlag = '--oidc-issuer-url=https://login.example.com'
-const clientIdFlag = '--oidc-client-id=kubernetes'
-
-/** Matches an HTTPS URL without a user, query or fragment. */
+/** Matches the issuers that the API server accepts: HTTPS URLs without a user, query or fragment. */
 const validIssuerPattern = /^https:\/\/[^\s/?#@]+(?:\/[^\s?#]*)?$/i
-/** Matches `https://login.example.com/path`. The host must have a dot. */
-const plausibleUrlPattern = /^https:\/\/[\w-]+\.[\w.:-]+(?:\/[^\s?#]*)?$/
+/**
+ * Matches the URLs that a fix may suggest, such as `https://login.example.com/path`. This is stricter than
+ * what the API server accepts, because the host must have a dot.
+ */
+const suggestableUrlPattern = /^https:\/\/[\w-]+\.[\w.:-]+(?:\/[^\s?#]*)?$/
 
-function checkIssuerUrl(context: RuleContext, flag: Flag | undefined): readonly RawFinding[] {
-  const url = readApiServerFlag(context.values, '--oidc-issuer-url')
-  const hasPlaceholder = url.includes('$') || url.includes('{')
-  if (!flag || url === '' || hasPlaceholder || validIssuerPattern.test(url)) return []
-  const httpsUrl = `https://${url.replace(/^http:\/\//, '')}`
-  const isValidWithHttps = plausibleUrlPattern.test(httpsUrl)
-  return [
-    {
-      // The second path ends in the name of the flag, so that the form can show the finding at that flag's
-      // field.
-      paths: [flag.path, [...flag.path.slice(0, -1), '--oidc-issuer-url']],
-      message: t`The issuer must be a URL with https://, without a user, query or fragment.`,
-      ...(isValidWithHttps && {
-        fix: fix.toConfirm(
-          t`Use ${httpsUrl}`,
-          replaceFlag(context, flag.path, `--oidc-issuer-url=${httpsUrl}`),
-        ),
-      }),
-    },
-  ]
-}
+const sampleIssuerFlag = '--oidc-issuer-url=https://login.example.com'
+const sampleClientIdFlag = '--oidc-client-id=kubernetes'
 
 export const oidcFlagsRule: Rule = {
   id: 'flag-oidc',
@@ -48,36 +29,55 @@ export const oidcFlagsRule: Rule = {
   docs: ['kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go'],
   check(context) {
     const flags = readComponentFlags(context, 'apiServer')
-    const findLastFlag = (flagName: string) => flags.findLast(({ name }) => name === flagName)
+    const findLastFlag = (nameWithoutDashes: string) =>
+      flags.findLast(({ name }) => name === nameWithoutDashes)
     if (!flags.some(({ name }) => name.startsWith('oidc-'))) return []
     const configFileFlag = findLastFlag('authentication-config')
-    if (configFileFlag)
+    if (configFileFlag) {
       return [
         { paths: [configFileFlag.path], message: t`--authentication-config excludes all --oidc flags.` },
       ]
-    return [
-      ...findMissingOidcFlags(context.values).map((path) => ({
-        paths: [path],
-        message: t`${path.at(-1) ?? ''} is missing.`,
-      })),
-      ...checkIssuerUrl(context, findLastFlag('oidc-issuer-url')),
-    ]
+    }
+    const missingFlagFindings = findMissingOidcFlags(context.values).map((path) => {
+      const flagName = path.at(-1) ?? ''
+      return { paths: [path], message: t`${flagName} is missing.` }
+    })
+    return [...missingFlagFindings, ...checkIssuerUrl(context, findLastFlag('oidc-issuer-url'))]
   },
   examples: {
     bad: [
-      ruleExample.apiServerArgs(issuerFlag),
+      ruleExample.apiServerArgs(sampleIssuerFlag),
       ruleExample.apiServerArgs('--oidc-groups-claim=groups'),
-      ruleExample.apiServerArgs('--oidc-issuer-url=login.example.com', clientIdFlag),
+      ruleExample.apiServerArgs('--oidc-issuer-url=login.example.com', sampleClientIdFlag),
       ruleExample.apiServerArgs(
-        issuerFlag,
-        clientIdFlag,
+        sampleIssuerFlag,
+        sampleClientIdFlag,
         '--authentication-config=/data/authentication.yaml',
       ),
     ],
     good: [
-      ruleExample.apiServerArgs(issuerFlag, clientIdFlag),
-      ruleExample.apiServerArgs(issuerFlag, '--oidc-client-id', 'kubernetes'),
+      ruleExample.apiServerArgs(sampleIssuerFlag, sampleClientIdFlag),
+      ruleExample.apiServerArgs(sampleIssuerFlag, '--oidc-client-id', 'kubernetes'),
       {},
     ],
   },
+}
+
+function checkIssuerUrl(context: RuleContext, flag: ComponentFlag | undefined): readonly RawFinding[] {
+  if (!flag) return []
+  const dashedName = `--${flag.name}`
+  const url = readApiServerFlag(context.values, dashedName)
+  const hasPlaceholder = url.includes('$') || url.includes('{') // such as `$(ISSUER)` or `{{ .Values.issuer }}`
+  if (url === '' || hasPlaceholder || validIssuerPattern.test(url)) return []
+
+  // This path ends in the name of the flag, so that the form can show the finding at that flag's field.
+  const formFieldPath = [...flag.path.slice(0, -1), dashedName]
+  const finding = {
+    paths: [flag.path, formFieldPath],
+    message: t`The issuer must be a URL with https://, without a user, query or fragment.`,
+  }
+  const httpsUrl = `https://${url.replace(/^http:\/\//, '')}`
+  if (!suggestableUrlPattern.test(httpsUrl)) return [finding]
+  const useHttpsEdit = buildReplaceFlagEdit(context, flag.path, `${dashedName}=${httpsUrl}`)
+  return [{ ...finding, fix: fix.toConfirm(t`Use ${httpsUrl}`, useHttpsEdit) }]
 }

@@ -1,0 +1,232 @@
+import { t } from '../../../../i18n/index.ts'
+import { parseDataSource } from '../../../cluster/topology/data-source.ts'
+import { paths } from '../../../cluster/topology/paths.ts'
+import { isFileMounted } from '../../../cluster/topology/volumes.ts'
+import type { Edit } from '../../../config.ts'
+import { read } from '../../../text/values/tree.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { editValue, fix, editList } from '../../engine/fixes.ts'
+import { databaseExample, readExternalDataSource, usesExternalDatabase } from './database.ts'
+
+// These rules check TLS for the connection to an external database that stores the state of the virtual
+// cluster. The "data source" is the connection string, and kine is the component that connects the API server
+// to the database.
+
+const docs = [
+  'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
+]
+
+// These settings name the certificate files in the container of the control plane.
+const caSettingPath = [...paths.externalDatabase, 'caFile']
+const certSettingPath = [...paths.externalDatabase, 'certFile']
+const keySettingPath = [...paths.externalDatabase, 'keyFile']
+const tlsSettingPaths = [caSettingPath, certSettingPath, keySettingPath]
+
+// The fixes mount a Secret with the certificates as this volume, in this folder.
+const tlsVolumeName = 'db-tls'
+const tlsFolder = '/etc/db-tls'
+
+/** Matches the name of a Service, such as `mysql.db.svc` or `mysql.db.svc.cluster.local`. */
+const serviceHostPattern = /(^|\.)svc(\.cluster\.local)?$/
+/** Matches `?sslmode=disable` or `&sslmode=disable` in a whole data source. */
+const disabledSslModePattern = /(?<separator>[?&])sslmode=disable(?=&|$)/
+
+const withPassword = { dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full' }
+const mountedCertificates = {
+  persistence: {
+    addVolumes: [{ name: 'db-tls', secret: { secretName: 'db-tls' } }],
+    addVolumeMounts: [{ name: 'db-tls', mountPath: '/etc/db-tls', readOnly: true }],
+  },
+}
+
+export const databaseTlsRules: readonly Rule[] = [
+  {
+    id: 'db-tls-none',
+    severity: 'warning',
+    skipIfAmbiguous: 'store',
+    title: 'Unencrypted database connection',
+    why: 'All data of the virtual cluster, including its Secrets, crosses the network without TLS.',
+    docs,
+    check: checkEncryption,
+    examples: {
+      bad: [
+        databaseExample({ dataSource: 'mysql://vc:x@tcp(db.example.com:3306)/team' }),
+        databaseExample({ dataSource: 'postgres://vc:x@db.example.com:5432/team?sslmode=disable' }),
+      ],
+      good: [
+        databaseExample(withPassword),
+        databaseExample({ dataSource: 'mysql://vc:x@tcp(mysql.db.svc:3306)/team' }),
+        databaseExample({ dataSource: 'mysql://vc:x@tcp(db.example.com:3306)/team?tls=true' }),
+      ],
+    },
+  },
+  {
+    id: 'db-tls-not-mounted',
+    severity: 'error',
+    skipIfAmbiguous: 'store',
+    title: 'Database certificates are not mounted',
+    why: 'The control plane reads them as files in its container, and exits if they are missing. Mount them from a volume.',
+    docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
+    check: checkCertificatesAreMounted,
+    examples: {
+      bad: [
+        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }),
+        databaseExample({ ...withPassword, caFile: 'ca.crt' }, mountedCertificates),
+        databaseExample({ ...withPassword, caFile: '/etc/db/ca.crt' }),
+      ],
+      good: [
+        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
+        databaseExample(withPassword),
+      ],
+    },
+  },
+  {
+    id: 'db-tls-pair',
+    severity: 'error',
+    skipIfAmbiguous: 'store',
+    title: 'Incomplete client certificate',
+    why: 'The control plane needs both the certificate and its key to log in to the database.',
+    docs: ['k3s-io/kine pkg/tls/config.go'],
+    check(context) {
+      const hasCertificate = read.string(context.values, certSettingPath) !== ''
+      const hasKey = read.string(context.values, keySettingPath) !== ''
+      if (!usesExternalDatabase(context) || hasCertificate === hasKey) return []
+      // The missing setting comes first, because the first path is the main one of a finding.
+      if (hasCertificate)
+        return [
+          { paths: [keySettingPath, certSettingPath], message: t`certFile is set, but keyFile is not.` },
+        ]
+      return [{ paths: [certSettingPath, keySettingPath], message: t`keyFile is set, but certFile is not.` }]
+    },
+    examples: {
+      bad: [databaseExample({ ...withPassword, certFile: '/etc/db-tls/tls.crt' }, mountedCertificates)],
+      good: [
+        databaseExample(
+          { ...withPassword, certFile: '/etc/db-tls/tls.crt', keyFile: '/etc/db-tls/tls.key' },
+          mountedCertificates,
+        ),
+        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
+      ],
+    },
+  },
+  {
+    id: 'db-tls-verify-full',
+    severity: 'info',
+    skipIfAmbiguous: 'store',
+    title: 'The certificate must match the host name',
+    why: 'Without an sslmode, kine uses verify-full as soon as certificate files are set.',
+    docs: ['k3s-io/kine pkg/drivers/pgsql/pgsql.go'],
+    check: checkImplicitHostVerification,
+    examples: {
+      bad: [
+        databaseExample(
+          { dataSource: 'postgres://vc@db.example.com:5432/team', caFile: '/etc/db-tls/ca.crt' },
+          mountedCertificates,
+        ),
+      ],
+      good: [databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates)],
+    },
+  },
+]
+
+function checkEncryption(context: RuleContext): readonly RawFinding[] {
+  if (!usesExternalDatabase(context)) return []
+  const { isWellFormed, scheme, host, query } = parseDataSource(readExternalDataSource(context))
+  if (!isWellFormed || host === null || isInsideCluster(host)) return []
+  const hasCa = read.string(context.values, caSettingPath) !== ''
+  // MySQL needs a `tls=` parameter to turn TLS on, and PostgreSQL needs `sslmode=disable` to turn it off.
+  const isUnencrypted =
+    scheme === 'mysql' ? !hasParameter(query, 'tls') : query.split('&').includes('sslmode=disable')
+  if (hasCa || !isUnencrypted) return []
+  return [
+    {
+      paths: [paths.externalDataSource, caSettingPath],
+      message: t`The connection to ${host} is not encrypted.`,
+      fix: fix.toConfirm(t`Verify the server with a CA from a Secret`, ...buildEnableTlsEdits(context)),
+    },
+  ]
+}
+
+/** Traffic to a Service (`mysql`, `mysql.db.svc`) or to the pod itself does not leave the cluster. */
+function isInsideCluster(host: string): boolean {
+  const isService = !host.includes('.') || serviceHostPattern.test(host)
+  return isService || host === '127.0.0.1'
+}
+
+/** Checks whether a query, such as `tls=true&timeout=5s`, has a parameter with this name. */
+function hasParameter(query: string, name: string): boolean {
+  return query.split('&').some((parameter) => parameter.startsWith(`${name}=`))
+}
+
+/**
+ * Returns the edits that turn TLS on. kine uses TLS if a CA is set, unless the data source contains
+ * sslmode=disable.
+ */
+function buildEnableTlsEdits(context: RuleContext): readonly Edit[] {
+  const caFile = `${tlsFolder}/ca.crt`
+  const dataSource = readExternalDataSource(context).replace(
+    disabledSslModePattern,
+    '$<separator>sslmode=verify-full',
+  )
+  const edits = [editValue.set(caSettingPath, caFile), editValue.set(paths.externalDataSource, dataSource)]
+  const needsMount = !isFileMounted(context.values, caFile) && !hasTlsVolume(context)
+  if (needsMount) edits.push(...buildMountSecretEdits(context))
+  return edits
+}
+
+function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[] {
+  if (!usesExternalDatabase(context)) return []
+  const unmountedFiles = listCertificateFiles(context).filter(
+    ({ filePath }) => !isFileMounted(context.values, filePath),
+  )
+  if (unmountedFiles.length === 0) return []
+  const filePathList = unmountedFiles.map(({ filePath }) => filePath).join(', ')
+  const finding = {
+    paths: unmountedFiles.map(({ settingPath }) => settingPath),
+    message: t`No volume mount of the control plane contains ${filePathList}.`,
+  }
+  // The fix would add a second volume with the same name.
+  if (hasTlsVolume(context)) return [finding]
+
+  const moveEdits = unmountedFiles.map(({ settingPath, filePath }) => {
+    const fileName = filePath.split('/').at(-1) ?? ''
+    return editValue.set(settingPath, `${tlsFolder}/${fileName}`)
+  })
+  return [
+    {
+      ...finding,
+      fix: fix.toConfirm(t`Mount them from a Secret`, ...buildMountSecretEdits(context), ...moveEdits),
+    },
+  ]
+}
+
+/** Reports a PostgreSQL connection that verifies the host name only because certificate files are set. */
+function checkImplicitHostVerification(context: RuleContext): readonly RawFinding[] {
+  if (!usesExternalDatabase(context)) return []
+  const { isWellFormed, scheme, host, query } = parseDataSource(readExternalDataSource(context))
+  if (!isWellFormed || !scheme.startsWith('postgres') || hasParameter(query, 'sslmode')) return []
+  const settingPaths = listCertificateFiles(context).map(({ settingPath }) => settingPath)
+  if (settingPaths.length === 0) return []
+  const message = t`The certificate of the database must be valid for ${host ?? t`its host`} (sslmode=verify-full).`
+  return [{ paths: [...settingPaths, paths.externalDataSource], message }]
+}
+
+/** Lists the certificate files that the values name, each with the path of its setting. */
+function listCertificateFiles({ values }: RuleContext) {
+  return tlsSettingPaths
+    .map((settingPath) => ({ settingPath, filePath: read.string(values, settingPath) }))
+    .filter(({ filePath }) => filePath !== '')
+}
+
+function hasTlsVolume({ values }: RuleContext): boolean {
+  return read.list(values, paths.addVolumes).some((volume) => read.string(volume, ['name']) === tlsVolumeName)
+}
+
+function buildMountSecretEdits(context: RuleContext): readonly Edit[] {
+  const volume = { name: tlsVolumeName, secret: { secretName: `${context.release.name}-db-tls` } }
+  const mount = { name: tlsVolumeName, mountPath: tlsFolder, readOnly: true }
+  return [
+    editList.append(context, paths.addVolumes, volume),
+    editList.append(context, paths.addVolumeMounts, mount),
+  ]
+}

@@ -1,0 +1,136 @@
+import { paths } from '../../../../cluster/topology/paths.ts'
+import type { JsonObject } from '../../../../text/json.ts'
+import { getAtPath, read } from '../../../../text/values/tree.ts'
+import type { RuleContext } from '../../../engine/rule.ts'
+import { listChartMountPaths } from '../../persistence/pod-volumes.ts'
+
+// Works out from the volumes and mounts in the values whether a file is missing in the container of the
+// control plane. In case of doubt, the file counts as present.
+
+/** Why the container lacks a file. */
+export type MissingFileCause =
+  | { readonly kind: 'no-mount' }
+  | { readonly kind: 'is-volume-folder' | 'not-in-volume'; readonly volumeName: string }
+
+/**
+ * The folders that the image, the kubelet or Vault's sidecar provides. Source: loft-sh/vcluster
+ * Dockerfile.release@v0.36.1.
+ */
+const builtInFolders = [
+  '/dev/',
+  '/proc/',
+  '/vault/',
+  '/run/secrets/',
+  '/var/run/secrets/',
+  '/usr/share/ca-certificates/',
+]
+/**
+ * Matches the CA bundles of the image, such as `/etc/ssl/cert.pem` and `/etc/ssl/certs/ca-certificates.crt`.
+ */
+const caBundlePattern = /^\/etc\/ssl[\d.]*\/(?:cert\.pem|certs\/ca-cert)/
+/** Matches a reference to an annotation of the pod, such as `metadata.annotations['policy']`. */
+const annotationReferencePattern = /^metadata\.annotations\['(?<key>[\w-]+)'\]$/
+
+/** The root of a volume of these types is always a folder. */
+const folderVolumeTypes = ['configMap', 'secret', 'projected', 'downwardAPI']
+
+/**
+ * Says why the container lacks the file at this absolute path. Returns null if it has the file or may have
+ * it.
+ */
+export function findMissingFileCause(context: RuleContext, filePath: string): MissingFileCause | null {
+  const mount = findDeepestMount(context.values, filePath)
+  if (mount) return findCauseInMount(context, mount, filePath)
+  return isProvidedByImageOrChart(context, filePath) ? null : { kind: 'no-mount' }
+}
+
+/** Of the user's mounts that contain the file, the deepest one counts. */
+function findDeepestMount(values: JsonObject, filePath: string): JsonObject | undefined {
+  const [deepestMount] = read
+    .objectList(values, paths.addVolumeMounts)
+    .filter((mount) => readMountPath(mount) !== '' && isInFolder(filePath, readMountPath(mount)))
+    .toSorted((a, b) => readMountPath(b).length - readMountPath(a).length)
+  return deepestMount
+}
+
+function isProvidedByImageOrChart(context: RuleContext, filePath: string): boolean {
+  if (builtInFolders.some((folder) => filePath.startsWith(folder))) return true
+  if (caBundlePattern.test(filePath)) return true
+  return listChartMountPaths(context).some((folder) => isInFolder(filePath, folder))
+}
+
+function findCauseInMount(
+  context: RuleContext,
+  mount: JsonObject,
+  filePath: string,
+): MissingFileCause | null {
+  const volumeName = read.string(mount, ['name'])
+  const volume = read.objectList(context.values, paths.addVolumes).find(({ name }) => name === volumeName)
+  // `subPathExpr` chooses the mounted part of the volume with environment variables, whose values we do not
+  // know.
+  if (!volume || 'subPathExpr' in mount) return null
+
+  const pathBelowMount = filePath.slice(readMountPath(mount).length)
+  const pathInVolume = (read.string(mount, ['subPath']) + pathBelowMount).replace(/^\//, '')
+  const isVolumeFolder = pathInVolume === '' && folderVolumeTypes.some((type) => type in volume)
+  if (isVolumeFolder) return { kind: 'is-volume-folder', volumeName }
+  return mayVolumeHaveFile(context, volume, pathInVolume) ? null : { kind: 'not-in-volume', volumeName }
+}
+
+function mayVolumeHaveFile(context: RuleContext, volume: JsonObject, pathInVolume: string): boolean {
+  // An emptyDir starts empty, but another container may write files to it.
+  if ('emptyDir' in volume) return hasOtherContainers(context.values)
+  const fileNames = listVolumeFiles(context, volume)
+  if (fileNames === null) return true
+  // A name with a template, such as `{{ .Release.Name }}.yaml`, may become any name.
+  return fileNames.some((name) => name === pathInVolume || name.includes('{{'))
+}
+
+function hasOtherContainers(values: JsonObject): boolean {
+  return ['initContainers', 'sidecarContainers'].some(
+    (key) => read.list(values, [...paths.controlPlaneStatefulSet, key]).length > 0,
+  )
+}
+
+/**
+ * Lists the files in a volume, from its `items` or from a ConfigMap that the chart renders. Returns null if
+ * neither shows them.
+ */
+function listVolumeFiles(
+  { values, renderedChart }: RuleContext,
+  volume: JsonObject,
+): readonly string[] | null {
+  const items = ['configMap', 'secret', 'downwardAPI'].flatMap((key) =>
+    read.objectList(volume, [key, 'items']),
+  )
+  if (items.length > 0) {
+    return items
+      .filter((item) => !refersToMissingAnnotation(values, item))
+      .map((item) => read.string(item, ['path']))
+  }
+  const configMapName = getAtPath(volume, ['configMap', 'name'])
+  const configMap = renderedChart?.objects.find(
+    (object) => object['kind'] === 'ConfigMap' && read.string(object, ['metadata', 'name']) === configMapName,
+  )
+  if (!configMap) return null
+  return ['data', 'binaryData'].flatMap((key) => Object.keys(read.object(configMap, [key])))
+}
+
+/** An item of the downward API that refers to an annotation needs that annotation on the pod. */
+function refersToMissingAnnotation(values: JsonObject, item: JsonObject): boolean {
+  const fieldPath = read.string(item, ['fieldRef', 'fieldPath'])
+  const key = annotationReferencePattern.exec(fieldPath)?.groups?.['key']
+  if (key === undefined) return false
+  const annotations = read.object(values, [...paths.controlPlaneStatefulSet, 'pods', 'annotations'])
+  return !(key in annotations)
+}
+
+/** A folder also counts as being in itself. */
+function isInFolder(filePath: string, folder: string): boolean {
+  return `${filePath}/`.startsWith(`${folder}/`)
+}
+
+/** Returns the `mountPath` without a final slash. */
+function readMountPath(mount: JsonObject): string {
+  return read.string(mount, ['mountPath']).replace(/\/$/, '')
+}
