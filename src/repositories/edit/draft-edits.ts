@@ -15,7 +15,9 @@ import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
 import { isWritableFile } from './places.ts'
 
-// Drafts new texts for the user's files. A setting can often be written to several files, such as a Kustomize base or its overlay. `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong, it asks for another draft, which tries the next candidate.
+// Drafts new texts for the user's files. A setting can often be written to several files, such as a Kustomize
+// base or its overlay. `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong,
+// it asks for another draft, which tries the next candidate.
 
 /** Why one setting, or the chart version, cannot be written. */
 export interface SettingObstacle {
@@ -47,7 +49,10 @@ interface TaskEdits {
 /** The limit is low, because all files are evaluated again after each attempt. */
 const maxAttemptsPerTask = 4
 
-/** A task whose earlier edits gave wrong values is blocked without obstacles, because no single setting is to blame. */
+/**
+ * A task whose earlier edits gave wrong values is blocked without obstacles, because no single setting is to
+ * blame.
+ */
 const noObstacleToBlame: readonly SettingObstacle[] = []
 
 /** Returns the edited texts for all tasks that can be written, and the reasons why the others cannot. */
@@ -68,7 +73,10 @@ export function listChosenFiles(task: ClusterEditTask, sharing: FileSharing): re
 }
 
 /** Changes only the YAML keys and lines that set the affected values. */
-function draftInPlaceEdits(sharing: FileSharing, failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>): Draft {
+function draftInPlaceEdits(
+  sharing: FileSharing,
+  failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
+): Draft {
   const draft: Draft = { textByFile: new Map(), obstaclesByBlockedTask: new Map() }
   const editsByFile = new Map<NamedFile, FileEdit[]>()
   for (const [task, failedAttemptCount] of failedAttemptsByTask) {
@@ -110,7 +118,10 @@ function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, failedAtte
   return taskEdits
 }
 
-/** An obstacle is a code: `indirect` if there is no plain YAML to edit, `shared` if other virtual clusters would change too, `unreadable` if values that we cannot read may have the setting, or `secret`. */
+/**
+ * An obstacle is a code: `indirect` if there is no plain YAML to edit, `shared` if other virtual clusters
+ * would change too, `unreadable` if values that we cannot read may have the setting, or `secret`.
+ */
 function isObstacle(outcome: FileEdit | EditObstacle): outcome is EditObstacle {
   return typeof outcome === 'string'
 }
@@ -125,10 +136,20 @@ function chooseSettingEdit(
   const { tracedCluster } = task.cluster
   // For a file that was read on its own, we do not know which line sets which value.
   if (!tracedCluster) return 'indirect'
-  return chooseEdit({ cluster: tracedCluster, change, chartDefaults: task.defaults, sharing, failedAttemptCount })
+  return chooseEdit({
+    cluster: tracedCluster,
+    change,
+    chartDefaults: task.defaults,
+    sharing,
+    failedAttemptCount,
+  })
 }
 
-function chooseVersionEdit(task: ClusterEditTask, version: string, sharing: FileSharing): FileEdit | EditObstacle {
+function chooseVersionEdit(
+  task: ClusterEditTask,
+  version: string,
+  sharing: FileSharing,
+): FileEdit | EditObstacle {
   const { tracedCluster } = task.cluster
   if (!tracedCluster) return 'indirect'
   const edit = createVersionEdit(tracedCluster, version)
@@ -136,7 +157,10 @@ function chooseVersionEdit(task: ClusterEditTask, version: string, sharing: File
   return sharing.allWantVersion(tracedCluster, version) ? edit : 'shared'
 }
 
-/** Falls back to rewriting the file that installs a virtual cluster. This helps with values that are not plain YAML, such as a Terraform heredoc, and with files that were read on their own. */
+/**
+ * Falls back to rewriting the file that installs a virtual cluster. This helps with values that are not plain
+ * YAML, such as a Terraform heredoc, and with files that were read on their own.
+ */
 async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: Draft): Promise<void> {
   for (const [task, obstacles] of obstaclesByBlockedTask) {
     if (!mayRewriteClusterFile(task, obstacles)) continue
@@ -150,11 +174,15 @@ async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: D
 }
 
 function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
-  const hasOnlyIndirectObstacles = obstacles.length > 0 && obstacles.every(({ obstacle: reason }) => reason === 'indirect')
+  const hasOnlyIndirectObstacles =
+    obstacles.length > 0 && obstacles.every(({ obstacle: reason }) => reason === 'indirect')
   return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
 }
 
-/** Rewrites the file of a virtual cluster without regard to the rest of the repository. Returns null if that is not possible. */
+/**
+ * Rewrites the file of a virtual cluster without regard to the rest of the repository. Returns null if that
+ * is not possible.
+ */
 async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<string | null> {
   const { importedRelease, releaseIdInFile, uniqueLabel } = task.cluster
   if (importedRelease.isValuesFile) {
@@ -165,18 +193,26 @@ async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<
   const releaseId = releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel
   const readOptions = { release: releaseId, objectsFromOtherFiles: importedRelease.usedObjects }
   const releaseInFile = await readInput(text, readOptions)
-  // If the file alone gives other values, some come from variables or other files, and rewriting would copy them into this one.
+  // If the file alone gives other values, some come from variables or other files, and rewriting would copy
+  // them into this one.
   const hasAllValuesInFile = releaseInFile.ok && isSameJson(releaseInFile.values, importedRelease.values)
   if (!hasAllValuesInFile) return null
 
-  const rewrittenFile = await rewriteFile(text, { ...readOptions, values: task.values, version: task.version })
+  const rewrittenFile = await rewriteFile(text, {
+    ...readOptions,
+    values: task.values,
+    version: task.version,
+  })
   if (!rewrittenFile) return null
-  const unwrittenParts = rewrittenFile.open
+  const { unwrittenParts } = rewrittenFile
   return unwrittenParts.length === 0 ? rewrittenFile.text : null
 }
 
 /** Blocks the tasks that would put a secret into Git. */
-function blockTasksThatExposeSecrets({ textByFile, obstaclesByBlockedTask }: Draft, tasks: Iterable<ClusterEditTask>): void {
+function blockTasksThatExposeSecrets(
+  { textByFile, obstaclesByBlockedTask }: Draft,
+  tasks: Iterable<ClusterEditTask>,
+): void {
   for (const task of tasks) {
     if (obstaclesByBlockedTask.has(task)) continue
     const exposedPaths = findExposedSettings(task, textByFile)

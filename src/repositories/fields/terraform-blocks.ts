@@ -125,7 +125,7 @@ function readVariables(files: readonly NamedFile[], sources: readonly NamedFile[
   )
   // Terraform reads terraform.tfvars and *.auto.tfvars by itself. All others need `-var-file`.
   for (const { text } of files.filter((file) => /(?<!\bterraform|\.auto)\.tfvars$/.test(file.name)))
-    for (const [variable, value] of listTerraformDefinitions(text))
+    for (const { name: variable, value } of listTerraformDefinitions(text))
       variables.set(variable, [variables.get(variable) ?? null, value])
   return variables
 }

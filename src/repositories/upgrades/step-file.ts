@@ -43,7 +43,7 @@ export async function createStepFile(fileText: string | null, step: UpgradeStep)
     fileText === null
       ? null
       : await rewriteFile(fileText, { release: step.release, values, version, objectsFromOtherFiles })
-  const unwrittenParts = rewrittenFile?.open ?? []
+  const unwrittenParts = rewrittenFile?.unwrittenParts ?? []
   if (rewrittenFile && !unwrittenParts.includes('values')) {
     const text = setHeaderVersion(rewrittenFile.text, version)
     return { text, kind: 'file', hasVersion: !unwrittenParts.includes('version') }

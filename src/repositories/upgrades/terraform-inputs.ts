@@ -82,7 +82,7 @@ function mayGetOutsideInputs(folder: string, files: readonly NamedFile[]): boole
 
 function callsModule({ name, text }: NamedFile, moduleFolder: string): boolean {
   // Only the `source` of each call matters, so no other files are passed to fill in its variables.
-  const moduleCalls = findModuleCalls(text, name, [])
+  const moduleCalls = findModuleCalls(text, name)
   return moduleCalls.some(
     ({ source }) => toNormalizedPath(getFolderPath(name), source) === toNormalizedPath(moduleFolder),
   )

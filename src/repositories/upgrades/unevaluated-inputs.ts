@@ -108,7 +108,9 @@ function getManifestLoopInputs(
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
   const loopNames: string[] = []
-  for (const [name, loopExpression] of listTerraformDefinitions(textsByFilePath.get(filePath) ?? '')) {
+  for (const { name, value: loopExpression } of listTerraformDefinitions(
+    textsByFilePath.get(filePath) ?? '',
+  )) {
     const hasLoop = loopExpression !== null
     if (hasLoop && manifestLoopNamePattern.test(name)) loopNames.push(name)
   }

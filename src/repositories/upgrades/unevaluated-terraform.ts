@@ -64,7 +64,9 @@ const yamlFileCallPattern = /^\$\{file\("(?:\$\{path\.module\}\/)?(?<relativePat
 export function indexTerraform(textsByFilePath: TextsByFilePath): TerraformIndex {
   const definitions = [...textsByFilePath]
     .filter(([path]) => terraformFilePattern.test(path))
-    .flatMap(([path, text]) => listTerraformDefinitions(text).map(([name, value]) => ({ path, name, value })))
+    .flatMap(([path, text]) =>
+      listTerraformDefinitions(text).map(({ name, value }) => ({ path, name, value })),
+    )
   const tfvarsPaths = [...textsByFilePath.keys()].filter((path) => path.endsWith('.tfvars'))
   return {
     textsByFilePath,

@@ -218,10 +218,10 @@ function listMisplacedValuesNotes({
   const helmPath = [...sourcePath, 'helm']
   const helmValuesFields = ['values', 'valuesObject', 'valueFiles', 'parameters']
   const allowedFieldsByMap = [
-    [specPath, []],
-    [sourcePath, ['helm']],
-    [helmPath, helmValuesFields],
-  ] as const
+    { mapPath: specPath, validFields: [] },
+    { mapPath: sourcePath, validFields: ['helm'] },
+    { mapPath: helmPath, validFields: helmValuesFields },
+  ]
   const correctValuesPath = [...helmPath, 'valuesObject']
   return noteStrayValues(object, allowedFieldsByMap, correctValuesPath)
 }

@@ -5,8 +5,9 @@ import { compareVersions, parseVersion } from '../../text/go/semver.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
 import type { FoundRelease } from './found-release.ts'
 import { parseChartMinor } from './minors.ts'
-import { isVclusterChart, type SubchartValues } from './releases.ts'
+import { isVclusterChart } from './releases.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
+import type { SubchartValues } from './subchart-values.ts'
 
 // Works out which version of the vCluster chart an imported text names, and tells the user if we do not
 // support that version or do not know it yet.

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
+import { type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import {
@@ -27,7 +27,7 @@ import {
 } from './references.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createNotIncludedNote } from './result.ts'
 import { applySetOptions, stringifyValue, buildSetFileOption } from './set-options.ts'
-import { noteStrayValues } from './stray-values.ts'
+import { type MapWithValidFields, noteStrayValues } from './stray-values.ts'
 import { buildRelease } from './value-layers.ts'
 import type { ObjectInDocument } from './read-documents.ts'
 
@@ -57,12 +57,12 @@ const chartValuesFileFields = ['valuesFile', 'valuesFiles']
  * The maps of a HelmRelease in which we look for misplaced values, each with the fields for values that Flux
  * does read there.
  */
-const valuesFieldsByMap: readonly (readonly [mapPath: Path, validFields: readonly string[]])[] = [
+const valuesFieldsByMap: readonly MapWithValidFields[] = [
   // Flux reads no values at the top level, or directly in `spec.chart`.
-  [[], []],
-  [['spec'], ['values', 'valuesFrom']],
-  [['spec', 'chart'], []],
-  [chartSpecPath, chartValuesFileFields],
+  { mapPath: [], validFields: [] },
+  { mapPath: ['spec'], validFields: ['values', 'valuesFrom'] },
+  { mapPath: ['spec', 'chart'], validFields: [] },
+  { mapPath: chartSpecPath, validFields: chartValuesFileFields },
 ]
 
 /** Limits the work, because each reference is parsed. No real file has this many. */

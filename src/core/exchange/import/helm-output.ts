@@ -15,7 +15,6 @@ import {
   mergeFactsByRelease,
 } from './helm-output-matching.ts'
 import type { TranscriptSection } from './helm-transcript.ts'
-import { chooseRelease } from './releases.ts'
 import {
   createImportFailure,
   type ImportFailure,
@@ -24,6 +23,7 @@ import {
   createNotIncludedNote,
 } from './result.ts'
 import { createValuesRelease } from './values-file.ts'
+import { chooseRelease } from './choose-release.ts'
 
 // Imports a release from terminal output of Helm that a user pasted. It combines each set of printed values
 // with the facts about its release (name, chart version and so on), which may come from another command in

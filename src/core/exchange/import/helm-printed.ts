@@ -12,8 +12,8 @@ import {
   type HelmFacts,
 } from './helm-facts.ts'
 import { isHelmLogLine, type TranscriptSection, splitTranscript } from './helm-transcript.ts'
-import { unwrapSubchart } from './releases.ts'
 import { detectValuesFormat } from './values-format.ts'
+import { unwrapSubchart } from './subchart-values.ts'
 
 // Goes through the sections of a pasted terminal session and collects what Helm printed: values, and facts
 // about releases such as their name and chart version.
@@ -269,6 +269,6 @@ function looksLikeValues(
   const isKubernetesObject = content['kind'] !== undefined
   if (isKubernetesObject) return false
   if (pendingCommands.length > 0) return true
-  const hasVclusterSettings = detectValuesFormat(content, knownSettings) !== 'foreign'
+  const hasVclusterSettings = detectValuesFormat(content, knownSettings) !== 'unrelated'
   return hasVclusterSettings || unwrapSubchart(content, knownSettings) !== null
 }

@@ -14,10 +14,11 @@ import { convertLegacyRelease } from './legacy/convert-release.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { recogniseRelease } from './recognise.ts'
 import { applyDefaultChartVersion } from './release-defaults.ts'
-import { type SubchartValues, unwrapSubchart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
 import { explainUnrecognisedText } from './unrecognised.ts'
 import { detectValuesFormat } from './values-format.ts'
+import type { SubchartValues } from './subchart-values.ts'
+import { unwrapSubchart } from './subchart-values.ts'
 
 // The main function of the import. It repairs a pasted text, finds the vCluster release in it, and converts
 // its values to overrides in the format since chart 0.20.
@@ -183,12 +184,12 @@ async function convertToOverrides(
   if (shouldTakeValuesUnchecked) return extractCurrentOverrides(release, chartHints)
 
   const format = detectValuesFormat(release.values, knownSettings)
-  const hasNoVclusterSetting = format === 'foreign'
+  const hasNoVclusterSetting = format === 'unrelated'
   if (hasNoVclusterSetting && !options.isKnownToBeVcluster)
     return explainUnrecognisedText([release.document], [release.values])
 
   const isValidInBothFormats = format === 'either' || format === 'empty'
-  const isLegacyFormat = isValidInBothFormats ? isMeantForLegacyChart(vcluster, options) : format === 'old'
+  const isLegacyFormat = isValidInBothFormats ? isMeantForLegacyChart(vcluster, options) : format === 'legacy'
   return isLegacyFormat
     ? convertLegacyRelease(release, chartHints)
     : extractCurrentOverrides(release, chartHints)

@@ -18,10 +18,10 @@ import { locateValues, createOriginScalarReader } from './locate-values.ts'
 import { listFittingMinors } from './minors.ts'
 import { listDuplicateKeyNotes, listSourceNotes } from './notes.ts'
 import { noteUncertainBackingStore } from './open-store.ts'
-import type { SubchartValues } from './releases.ts'
 import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
 import { noteTemplateActions } from './template-notes.ts'
 import { listUnknownKeyNotes } from './unknown-key-notes.ts'
+import type { SubchartValues } from './subchart-values.ts'
 
 // The last step of importing a text. It assembles the result from what the earlier steps found, and collects
 // the notes for the user.

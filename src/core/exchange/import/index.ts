@@ -26,7 +26,7 @@ export {
 export { findFittingCharts } from './minors.ts'
 export { moveSettings } from './move-settings.ts'
 export { legacyKeyRenames } from './legacy/legacy-format.ts'
-export { replaceValues, type ReplacedValues, rewriteFile, type RewrittenFile } from './rewrite.ts'
+export { rewriteFile, type RewrittenFile } from './rewrite.ts'
 export {
   type ImportedRelease,
   type ImportFailure,
@@ -39,3 +39,5 @@ export {
   type ValueLocator,
 } from './result.ts'
 export { createJsonFields } from './object-fields.ts'
+export { replaceValues } from './write-values-back.ts'
+export type { ReplacedValues } from './write-values-back.ts'

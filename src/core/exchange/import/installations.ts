@@ -3,10 +3,11 @@ import { inputLimits } from '../../text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './read-documents.ts'
 import { applyDefaultChartVersion } from './release-defaults.ts'
-import { applyArchiveVersion, isVclusterChart, findReleasesInDocument } from './releases.ts'
+import { applyArchiveVersion, isVclusterChart } from './releases.ts'
 import { findCommandReleases } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
+import { findReleasesInDocument } from './generic-release.ts'
 
 // Finds the places in a file of a repository that install vCluster, so that their values files can be checked
 // and upgraded.

@@ -7,8 +7,8 @@ import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { extractFirstDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
-import type { SubchartValues } from './releases.ts'
 import { type ImportNote, createCautionNote, createNotIncludedNote } from './result.ts'
+import type { SubchartValues } from './subchart-values.ts'
 
 // Builds the remarks (`ImportNote`) that tell the user about oddities in an imported text: placeholders,
 // unused documents, the values of other charts, and duplicate keys.

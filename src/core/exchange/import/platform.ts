@@ -1,251 +1,206 @@
 import { t } from '../../../i18n/index.ts'
-import { compareVersions, parseVersion } from '../../text/go/semver.ts'
-import { satisfiesVersionRange } from '../../text/go/semver-range.ts'
-import { isObject, type Json, type JsonObject, asList, type Path } from '../../text/json.ts'
-import { isSameJson, getAtPath } from '../../text/values/tree.ts'
-import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { getAtPath } from '../../text/values/tree.ts'
+import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import {
+  findNewestVersionIndex,
+  getVersionPath,
+  listUnreadVersionNotes,
+  readReferencedTemplate,
+} from './platform-template.ts'
+import type { ObjectInDocument } from './read-documents.ts'
 import { isVclusterChart } from './releases.ts'
-import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from './result.ts'
+import type { ImportFailure, ImportNote, InstalledBy, ReleaseNameAndNamespace } from './result.ts'
 import { noteStrayValues } from './stray-values.ts'
-import { noteTemplateActions } from './template-notes.ts'
-import { readTemplatedValues } from './templates.ts'
-import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
+import { buildRelease, createUnreadableObjectFailure } from './value-layers.ts'
 
 // Reads releases from the custom resources of vCluster Platform and of the Cluster API provider for vCluster.
+// Each of these resources has a field `helmRelease` with the chart and the values.
 
-const clusterApi = /^(?:infrastructure|controlplane)\.cluster\.x-k8s\.io\//
+type Product = 'platform' | 'cluster-api'
 
-/**
- * The kinds of object that store a virtual cluster. `helm` is the path of their `helmRelease`, which has the
- * chart and the values as text.
- */
-const resourceKinds: readonly { readonly kind: string; readonly api: RegExp; readonly helm: Path }[] = [
-  { kind: 'VirtualClusterInstance', api: /\bloft\.sh\//, helm: ['spec', 'template', 'helmRelease'] },
-  { kind: 'VirtualClusterTemplate', api: /\bloft\.sh\//, helm: ['spec', 'template', 'helmRelease'] },
-  { kind: 'VirtualCluster', api: /\bloft\.sh\//, helm: ['spec', 'helmRelease'] },
-  { kind: 'VCluster', api: clusterApi, helm: ['spec', 'helmRelease'] },
-  {
-    kind: 'VClusterTemplate',
-    api: clusterApi,
-    helm: ['spec', 'template', 'spec', 'helmRelease'],
-  },
-]
-
-/**
- * Reads a virtual cluster or template of vCluster Platform, or a resource of the Cluster API provider.
- * Sources: loft-sh/api, apis/storage/v1, virtualcluster_types.go; loft-sh/cluster-api-provider-vcluster, api
- * and controllers/vcluster_controller.go.
- */
-export const platformResourceReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object } = placedObject
-  const api = readNonEmptyText(object, ['apiVersion']) ?? ''
-  const resourceKind = resourceKinds.find(
-    (candidate) => candidate.kind === object['kind'] && candidate.api.test(api),
-  )
-  if (!resourceKind) return null
-  const { kind } = resourceKind
-  const name = readNonEmptyText(object, ['metadata', 'name'])
-  const usesTemplate = readNonEmptyText(object, ['spec', 'templateRef', 'name']) !== null
-  // An instance that names a template has the resolved values in its status. Without that status, the
-  // template is looked up among the other objects.
-  const helmReleasePath = usesTemplate
-    ? resolvedTemplatePath
-    : (findNewestVersionPath(object, resourceKind.helm, null) ?? resourceKind.helm)
-  const template =
-    usesTemplate && !isObject(getAtPath(object, resolvedTemplatePath))
-      ? resolveTemplate(object, allObjects)
-      : null
-  const helmRelease = (template ? template.helm : getAtPath(object, helmReleasePath)) ?? null
-  const chartName = readNonEmptyText(helmRelease, ['chart', 'name']) ?? ''
-  const hasValuesObject =
-    resourceKind.api === clusterApi && (getAtPath(helmRelease, ['valuesObject']) ?? null) !== null
-  if (hasValuesObject && readNonEmptyText(helmRelease, ['values']) !== null)
-    return createUnreadableObjectFailure(
-      placedObject,
-      t`The provider rejects a helmRelease with both values and valuesObject.`,
-    )
-  const field = hasValuesObject ? 'valuesObject' : 'values'
-  return buildRelease(placedObject, {
-    layers: {
-      mainValuesSource: template ? { decodedValues: template.values } : { path: [...helmReleasePath, field] },
-    },
-    kind: kind.startsWith('VCluster') ? 'cluster-api' : 'platform',
-    title: `${kind} ${name ?? ''}`.trim(),
-    chart: {
-      // These objects always install vCluster, also from a copy of the chart with another name.
-      name: isVclusterChart(chartName) ? chartName : 'vcluster',
-      version: readNonEmptyText(helmRelease, ['chart', 'version']),
-      versionSource: 'helmRelease.chart.version',
-    },
-    release:
-      kind === 'VCluster' || kind === 'VirtualCluster'
-        ? toNameAndNamespace(name, readNonEmptyText(object, ['metadata', 'namespace']))
-        : getInstanceReleaseName(object),
-    ...(kind === 'VCluster' && {
-      installer: {
-        tool: 'cluster-api',
-        ...toNameAndNamespace(name, readNonEmptyText(object, ['metadata', 'namespace'])),
-      },
-    }),
-    notes: [
-      ...(template?.notes ?? noteUnreadVersions(object, helmReleasePath)),
-      ...noteStrayValues(
-        object,
-        // Each pair is a map and the values-related fields that are read in it. Others are misplaced.
-        [
-          [helmReleasePath.slice(0, -1), ['helmRelease', 'parameters']],
-          [helmReleasePath, ['values', field]],
-          [[...helmReleasePath, 'chart'], []],
-        ],
-        [...helmReleasePath, field],
-      ),
-    ],
-    valuesSourceObjects: template?.usedObjects ?? [],
-  })
+interface ResourceType {
+  readonly kind: string
+  readonly product: Product
+  readonly helmReleasePath: Path
 }
 
-/**
- * Returns the release of an instance. Until the platform has chosen a name and namespace, these follow from
- * the instance and its project.
- */
-function getInstanceReleaseName(object: JsonObject): ReturnType<typeof toNameAndNamespace> {
-  const name =
-    object['kind'] === 'VirtualClusterInstance' ? readNonEmptyText(object, ['metadata', 'name']) : null
-  // The namespace of a project is `p-NAME` or `loft-p-NAME`.
-  const project = /^(?:loft-)?p-(.+)$/.exec(readNonEmptyText(object, ['metadata', 'namespace']) ?? '')?.[1]
-  return toNameAndNamespace(
-    readNonEmptyText(object, ['spec', 'clusterRef', 'virtualCluster']) ?? name,
-    readNonEmptyText(object, ['spec', 'clusterRef', 'namespace']) ??
-      (name === null || project === undefined ? null : `loft-${project}-v-${name}`),
-  )
-}
-
-/** Where the platform stores the template of an instance with its parameters filled in. */
-const resolvedTemplatePath: Path = ['status', 'virtualCluster', 'helmRelease']
-
-/**
- * Returns the path of the `helmRelease` in the newest version of a template, or null if no version fits. The
- * template outside `spec.versions` only counts if that list is empty. Sources: loft-sh/api, apis/storage/v1,
- * TemplateRef; loft-sh/vcluster, pkg/platform, ResolveVirtualClusterTemplate.
- * @param range the versions to select from, such as `1.0.x`; null for all
- */
-function findNewestVersionPath(object: JsonObject, helmReleasePath: Path, range: string | null): Path | null {
-  const versions = asList(getAtPath(object, ['spec', 'versions']))
-  if (range === null && versions.length === 0) return helmReleasePath
-  const [latest] = versions
-    .map((entry, index) => ({
-      index,
-      version: parseVersion(readNonEmptyText(entry, ['version']) ?? '0.0.0'),
-    }))
-    .filter(({ version }) => range === null || satisfiesVersionRange(range, version))
-    .toSorted((a, b) => compareVersions(b.version, a.version))
-  return latest ? ['spec', 'versions', String(latest.index), 'template', 'helmRelease'] : null
-}
-
-/** Returns notes about the versions of a template other than the one that is read. */
-function noteUnreadVersions(object: JsonObject, helmReleasePath: Path): readonly ImportNote[] {
-  const path = ['spec', 'versions']
-  const versions = getAtPath(object, path)
-  if (!Array.isArray(versions)) return []
-  // The path is `spec.versions.<index>.…` if one of the versions is read.
-  const [, specField, readIndex] = helmReleasePath
-  const isVersionRead = specField === 'versions'
-  const names = (versions as readonly Json[]).flatMap((entry, index) =>
-    isVersionRead && readIndex === String(index) ? [] : (readNonEmptyText(entry, ['version']) ?? []),
-  )
-  const templatePath = ['spec', 'template']
-  const unversionedRelease = getAtPath(object, [...templatePath, 'helmRelease'])
-  const hasDifferentUnversionedPart =
-    isVersionRead &&
-    unversionedRelease !== undefined &&
-    !isSameJson(getAtPath(object, helmReleasePath), unversionedRelease)
-  const message = t`This template has other versions, which are not read: ${names.join(', ')}.`
-  const unversioned = t`Instances use the newest entry of "versions" by default, so this part is not read.`
-  return [
-    ...(names.length === 0 ? [] : [createNotIncludedNote(message, path)]),
-    ...(hasDifferentUnversionedPart ? [createNotIncludedNote(unversioned, templatePath)] : []),
-  ]
-}
-
-interface Template {
-  readonly values: JsonObject
-  /** Its `helmRelease` field; null if that is unknown. */
-  readonly helm: Json
+/** The `helmRelease` field that applies to a resource. */
+interface HelmReleaseField {
+  readonly content: Json
+  /** Where the field is in the resource, or would be if it did not come from a template. */
+  readonly path: Path
+  /** The values, if they come from a separate VirtualClusterTemplate; otherwise null. */
+  readonly templateValues: JsonObject | null
   readonly notes: readonly ImportNote[]
-  /** The template object, if it was found. */
   readonly usedObjects: readonly JsonObject[]
 }
 
-/**
- * Reads the values of the template that an instance names, or returns a note that explains why they are
- * unknown.
- */
-function resolveTemplate(object: JsonObject, allObjects: readonly JsonObject[]): Template {
-  const path = ['spec', 'templateRef']
-  const name = readNonEmptyText(object, [...path, 'name']) ?? ''
-  const range = readNonEmptyText(object, [...path, 'version'])
-  const template = allObjects.find(
-    (candidate) =>
-      candidate['kind'] === 'VirtualClusterTemplate' &&
-      readNonEmptyText(candidate, ['metadata', 'name']) === name,
-  )
-  const versionPath = template
-    ? findNewestVersionPath(template, ['spec', 'template', 'helmRelease'], range)
-    : null
-  const helmRelease = template && versionPath ? getAtPath(template, versionPath) : undefined
-  // `parameters` is next to `template`, two levels above `helmRelease`.
-  const parameters =
-    template && versionPath
-      ? resolveParameters(object, getAtPath(template, [...versionPath.slice(0, -2), 'parameters']))
-      : {}
-  const parsed =
-    helmRelease === undefined
-      ? null
-      : readTemplatedValues(fillParameters(readNonEmptyText(helmRelease, ['values']) ?? '', parameters))
-  if (template && helmRelease !== undefined && parsed?.ok) {
-    const notes = noteTemplateActions({ text: parsed.text, valuesPath: [] })
-    return { values: parsed.values, helm: helmRelease, notes, usedObjects: [template] }
-  }
-  if (template && parsed?.ok === false) {
-    const message = t`The values in ${`VirtualClusterTemplate ${name}`} cannot be read: ${getYamlErrorReason(parsed)}`
-    return {
-      values: {},
-      helm: helmRelease ?? null,
-      notes: [createMissingValuesNote(message, path)],
-      usedObjects: [template],
-    }
-  }
-  const message =
-    template && !versionPath
-      ? t`The template ${JSON.stringify(name)} has no version ${range ?? ''}, so the values are unknown.`
-      : t`The values are in the template ${JSON.stringify(name)}, not in this file.`
-  return { values: {}, helm: null, notes: [createMissingValuesNote(message, path)], usedObjects: [] }
+const resourceTypes: readonly ResourceType[] = [
+  {
+    kind: 'VirtualClusterInstance',
+    product: 'platform',
+    helmReleasePath: ['spec', 'template', 'helmRelease'],
+  },
+  {
+    kind: 'VirtualClusterTemplate',
+    product: 'platform',
+    helmReleasePath: ['spec', 'template', 'helmRelease'],
+  },
+  { kind: 'VirtualCluster', product: 'platform', helmReleasePath: ['spec', 'helmRelease'] },
+  { kind: 'VCluster', product: 'cluster-api', helmReleasePath: ['spec', 'helmRelease'] },
+  {
+    kind: 'VClusterTemplate',
+    product: 'cluster-api',
+    helmReleasePath: ['spec', 'template', 'spec', 'helmRelease'],
+  },
+]
+
+const apiVersionPatternsByProduct: Readonly<Record<Product, RegExp>> = {
+  platform: /\bloft\.sh\//,
+  'cluster-api': /^(?:infrastructure|controlplane)\.cluster\.x-k8s\.io\//,
 }
 
-/** Returns the value of each parameter that a template declares: the instance's value, else the default. */
-function resolveParameters(instance: JsonObject, declared: Json | undefined): JsonObject {
-  const instanceParameters = readTemplatedValues(readNonEmptyText(instance, ['spec', 'parameters']) ?? '')
-  return Object.fromEntries(
-    asList(declared).map((parameter) => {
-      const name = readNonEmptyText(parameter, ['variable']) ?? ''
-      return [
-        name,
-        (instanceParameters.ok ? getAtPath(instanceParameters.values, name.split('.')) : undefined) ??
-          getAtPath(parameter, ['defaultValue']) ??
-          null,
-      ]
-    }),
-  )
-}
+/** Where vCluster Platform stores the template of an instance, with its parameters filled in. */
+const statusHelmReleasePath: Path = ['status', 'virtualCluster', 'helmRelease']
+
+/** Matches the namespace of a project in vCluster Platform: `p-team` or `loft-p-team`. */
+const projectNamespacePattern = /^(?:loft-)?p-(?<project>.+)$/
 
 /**
- * Fills in `{{ .Values.name }}` and `{{ .Values.name | quote }}`. Missing, nested and very long values stay
- * unfilled.
+ * Reads a virtual cluster or template of vCluster Platform, or a resource of the Cluster API provider.
+ * Returns null for other objects. Sources: loft-sh/api, apis/storage/v1, virtualcluster_types.go;
+ * loft-sh/cluster-api-provider-vcluster, api and controllers/vcluster_controller.go.
  */
-const fillParameters = (text: string, parameters: JsonObject): string =>
-  text.replaceAll(/\{\{ *\.Values\.([\w.]+) *(\| *quote *)?\}\}/g, (match, name: string, quote?: string) => {
-    const value = getAtPath(parameters, [name]) ?? null
-    if (typeof value === 'object' || String(value).length > 500) return match
-    return quote === undefined ? String(value) : JSON.stringify(String(value))
+export function platformResourceReader(
+  objectInDocument: ObjectInDocument,
+  allObjects: readonly JsonObject[],
+): FoundRelease | ImportFailure | null {
+  const resource = objectInDocument.object
+  const resourceType = findResourceType(resource)
+  if (!resourceType) return null
+
+  const helmRelease = selectHelmRelease(resource, resourceType, allObjects)
+  const valuesObject = getAtPath(helmRelease.content, ['valuesObject']) ?? null
+  const usesValuesObject = resourceType.product === 'cluster-api' && valuesObject !== null
+  const hasValuesText = readNonEmptyText(helmRelease.content, ['values']) !== null
+  if (usesValuesObject && hasValuesText) {
+    const message = t`The provider rejects a helmRelease with both values and valuesObject.`
+    return createUnreadableObjectFailure(objectInDocument, message)
+  }
+
+  const valuesField = usesValuesObject ? 'valuesObject' : 'values'
+  const mainValuesSource = helmRelease.templateValues
+    ? { decodedValues: helmRelease.templateValues }
+    : { path: [...helmRelease.path, valuesField] }
+  const installer = findClusterApiInstaller(resource)
+  return buildRelease(objectInDocument, {
+    layers: { mainValuesSource },
+    kind: resourceType.product,
+    title: `${resourceType.kind} ${readNonEmptyText(resource, ['metadata', 'name']) ?? ''}`.trim(),
+    chart: readChart(helmRelease.content),
+    release: readReleaseNameAndNamespace(resource),
+    ...(installer && { installer }),
+    notes: [...helmRelease.notes, ...listMisplacedFieldNotes(resource, helmRelease.path, valuesField)],
+    valuesSourceObjects: helmRelease.usedObjects,
   })
+}
+
+function findResourceType(object: JsonObject): ResourceType | undefined {
+  const apiVersion = readNonEmptyText(object, ['apiVersion']) ?? ''
+  return resourceTypes.find(
+    ({ kind, product }) => kind === object['kind'] && apiVersionPatternsByProduct[product].test(apiVersion),
+  )
+}
+
+/**
+ * An instance that names a template has the `helmRelease` in its status. Without that status, the template is
+ * looked up among the other objects. Any other resource has the field in its `spec`, possibly in several
+ * versions.
+ */
+function selectHelmRelease(
+  resource: JsonObject,
+  resourceType: ResourceType,
+  allObjects: readonly JsonObject[],
+): HelmReleaseField {
+  const namesTemplate = readNonEmptyText(resource, ['spec', 'templateRef', 'name']) !== null
+  if (!namesTemplate) {
+    const versionIndex = findNewestVersionIndex(resource, null)
+    if (versionIndex === null) return readOwnHelmRelease(resource, resourceType.helmReleasePath)
+    return readOwnHelmRelease(
+      resource,
+      [...getVersionPath(versionIndex), 'template', 'helmRelease'],
+      versionIndex,
+    )
+  }
+  const hasStatus = isObject(getAtPath(resource, statusHelmReleasePath))
+  if (hasStatus) return readOwnHelmRelease(resource, statusHelmReleasePath)
+
+  const { helmRelease, values, notes, usedObjects } = readReferencedTemplate(resource, allObjects)
+  return { content: helmRelease, path: statusHelmReleasePath, templateValues: values, notes, usedObjects }
+}
+
+/** @param versionIndex the item of `spec.versions` into which the path leads, if any */
+function readOwnHelmRelease(
+  resource: JsonObject,
+  path: Path,
+  versionIndex: number | null = null,
+): HelmReleaseField {
+  return {
+    content: getAtPath(resource, path) ?? null,
+    path,
+    templateValues: null,
+    notes: listUnreadVersionNotes(resource, versionIndex),
+    usedObjects: [],
+  }
+}
+
+function readChart(helmRelease: Json): FoundRelease['chart'] {
+  const chartName = readNonEmptyText(helmRelease, ['chart', 'name']) ?? ''
+  return {
+    // These resources always install vCluster, also from a copy of the chart with another name.
+    name: isVclusterChart(chartName) ? chartName : 'vcluster',
+    version: readNonEmptyText(helmRelease, ['chart', 'version']),
+    versionSource: 'helmRelease.chart.version',
+  }
+}
+
+/** Of the two kinds of Cluster API, only a VCluster installs a release. */
+function findClusterApiInstaller(resource: JsonObject): InstalledBy | null {
+  if (resource['kind'] !== 'VCluster') return null
+  return { tool: 'cluster-api', ...readReleaseNameAndNamespace(resource) }
+}
+
+function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamespace {
+  const kind = resource['kind']
+  const resourceName = readNonEmptyText(resource, ['metadata', 'name'])
+  const resourceNamespace = readNonEmptyText(resource, ['metadata', 'namespace'])
+  const isNamedAfterResource = kind === 'VCluster' || kind === 'VirtualCluster'
+  if (isNamedAfterResource) return toNameAndNamespace(resourceName, resourceNamespace)
+
+  // Until vCluster Platform has filled in `clusterRef`, the name and namespace follow from the instance and
+  // its project.
+  const instanceName = kind === 'VirtualClusterInstance' ? resourceName : null
+  const project = projectNamespacePattern.exec(resourceNamespace ?? '')?.groups?.['project']
+  const canDeriveNamespace = instanceName !== null && project !== undefined
+  const derivedNamespace = canDeriveNamespace ? `loft-${project}-v-${instanceName}` : null
+  return toNameAndNamespace(
+    readNonEmptyText(resource, ['spec', 'clusterRef', 'virtualCluster']) ?? instanceName,
+    readNonEmptyText(resource, ['spec', 'clusterRef', 'namespace']) ?? derivedNamespace,
+  )
+}
+
+/** Returns notes about values in or next to `helmRelease` that have no effect where they are. */
+function listMisplacedFieldNotes(
+  resource: JsonObject,
+  helmReleasePath: Path,
+  valuesField: string,
+): readonly ImportNote[] {
+  const parentPath = helmReleasePath.slice(0, -1)
+  const mapsToCheck = [
+    { mapPath: parentPath, validFields: ['helmRelease', 'parameters'] },
+    { mapPath: helmReleasePath, validFields: ['values', valuesField] },
+    { mapPath: [...helmReleasePath, 'chart'], validFields: [] },
+  ]
+  return noteStrayValues(resource, mapsToCheck, [...helmReleasePath, valuesField])
+}

@@ -14,136 +14,175 @@ import type {
   ValueLocator,
 } from './result.ts'
 
-// Imports several files as one release, like `helm install -f a.yaml -f b.yaml`.
+// Imports several files as one release, like `helm install -f a.yaml -f b.yaml`, and finds the file and line
+// that set a value.
 
 interface InputFile {
   readonly name: string
   readonly text: string
-  /** Null if it is not text. */
+  /** Null if the file is not text. */
   readonly encoding?: FileEncoding | null | undefined
   readonly dependencyVersion?: ImportOptions['dependencyVersion']
 }
 
-/** An imported file, by its name. */
-type NamedImport = readonly [name: string, ImportedRelease]
+/** The result of importing one file on its own. */
+interface ImportedFile {
+  readonly name: string
+  readonly content: ImportedRelease
+}
 
-/** Reads files that are installed together. As in Helm, later ones override earlier ones. */
+/** Reads files that are installed together. As in Helm, later files override earlier ones. */
 export async function importFilesAsRelease(
   files: readonly InputFile[],
   options: ImportOptions,
 ): Promise<ImportResult> {
-  const imports: NamedImport[] = []
+  const importedFiles: ImportedFile[] = []
   for (const { name, text, encoding, dependencyVersion } of files) {
     const result = await readInput(text, { ...options, encoding, dependencyVersion, path: name })
     if (!result.ok) return { ...result, file: name }
-    imports.push([name, result])
+    importedFiles.push({ name, content: result })
   }
-  const [first] = imports
-  if (!first || imports.length > 1) return mergeFiles(imports)
-  const [, onlyRelease] = first
-  return onlyRelease
+  const soleFile = importedFiles.length === 1 ? importedFiles[0] : undefined
+  return soleFile ? soleFile.content : mergeFiles(importedFiles)
 }
 
-async function mergeFiles(files: readonly NamedImport[]): Promise<ImportedRelease> {
-  const releases = files.map(([, release]) => release)
-  const values = mergeValuesFiles(releases.map((release) => release.values))
-  const collectWithFileName = <Item>(
-    getItems: (release: ImportedRelease) => readonly Item[],
-  ): readonly (Item & { file: string })[] =>
-    files.flatMap(([file, release]) => getItems(release).map((item) => ({ ...item, file })))
-  // Later files win, but the header comment of a values file (`isFile`) never wins over an installer's file.
-  const releasesByPriority = [
-    ...releases.filter(({ isValuesFile }) => isValuesFile),
-    ...releases.filter(({ isValuesFile }) => !isValuesFile),
-  ]
-  const releasesWithoutHeaderVersion = releases.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
-  const versionSources = releasesWithoutHeaderVersion.some(
-    ({ exactChartVersion, declaredChart }) => exactChartVersion !== null || declaredChart,
-  )
-    ? releasesWithoutHeaderVersion
-    : releases
-  const merged: ImportedRelease = {
+/**
+ * Merges the values as Helm does and joins the lists. For most other fields, the last file that has one wins.
+ */
+async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelease> {
+  const contents = files.map(({ content }) => content)
+  const values = mergeValuesFiles(contents.map((content) => content.values))
+  const hasUnknownInputs = contents.some((content) => content.hasUnknownInputs)
+  const lastConvertedContent = contents.findLast(({ convertedFromDistro }) => convertedFromDistro !== null)
+  const mergedRelease: ImportedRelease = {
     ok: true,
-    kind: releases.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
-    title: files.map(([name]) => name).join(', '),
+    kind: contents.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
+    title: files.map(({ name }) => name).join(', '),
     values,
     locateValue: (path) => locateInFiles(files, path),
-    // Looks up how a value is spelled, in the last file that sets it.
-    findSpelling: (path, value) =>
-      releases
-        .findLast((release) => getAtPath(release.values, path) !== undefined)
-        ?.findSpelling(path, value) ?? null,
-    release: releasesByPriority.reduce<ReleaseNameAndNamespace>(
-      (names, { release }) => ({ ...names, ...release }),
-      {},
-    ),
-    installer: releases.findLast(({ installer }) => installer)?.installer ?? null,
-    ...(releases.some(({ hasUnknownInputs }) => hasUnknownInputs) && { hasUnknownInputs: true }),
-    // The last object or block that installs the release.
-    definition: collectWithFileName(({ installer, definition }) =>
-      definition && (installer || isHelmfileRelease(definition)) ? [definition] : [],
-    ).at(-1),
-    wrapperKey: releases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
-    exactChartVersion:
-      versionSources.findLast(({ exactChartVersion }) => exactChartVersion !== null)?.exactChartVersion ??
-      null,
-    declaredChart: versionSources.findLast(({ declaredChart }) => declaredChart)?.declaredChart ?? null,
+    findSpelling: (path, value) => findLastContentWithPath(contents, path)?.findSpelling(path, value) ?? null,
+    release: mergeNameAndNamespace(contents),
+    installer: contents.findLast(({ installer }) => installer)?.installer ?? null,
+    ...(hasUnknownInputs && { hasUnknownInputs: true }),
+    definition: findLastInstallerDefinition(files),
+    wrapperKey: contents.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
+    ...selectChartVersion(contents),
     ...(await findFittingCharts(values)),
-    convertedFromDistro:
-      releases.findLast(({ convertedFromDistro }) => convertedFromDistro !== null)?.convertedFromDistro ??
-      null,
-    // Merged files have no single original text.
+    convertedFromDistro: lastConvertedContent?.convertedFromDistro ?? null,
+    // The next four fields describe a single original text, which merged files do not have.
     valuesFileText: null,
     file: null,
     valuesOrigin: null,
     isValuesFile: false,
-    syntaxDefects: collectWithFileName(({ syntaxDefects }) => syntaxDefects),
-    notes: collectWithFileName(({ notes }) => notes),
-    usedObjects: releases.flatMap(({ usedObjects }) => usedObjects),
-    hasValuesFromSecret: releases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
+    syntaxDefects: files.flatMap(({ name, content }) => addFileName(content.syntaxDefects, name)),
+    notes: files.flatMap(({ name, content }) => addFileName(content.notes, name)),
+    usedObjects: contents.flatMap(({ usedObjects }) => usedObjects),
+    hasValuesFromSecret: contents.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
-  return merged.declaredChart?.isFromHeader ? acceptHeaderVersion(merged) : merged
+  // A version from a header comment may be too old for the settings of the other files.
+  return mergedRelease.declaredChart?.isFromHeader ? acceptHeaderVersion(mergedRelease) : mergedRelease
 }
 
-/** Checks whether this is a release of a Helmfile, from its path (`at`) in the file. */
-const isHelmfileRelease = (definition: ReleaseDefinition): boolean =>
-  definition.format === 'yaml' && definition.objectPath[0] === 'releases'
+function addFileName<Item>(items: readonly Item[], fileName: string): readonly (Item & { file: string })[] {
+  return items.map((item) => ({ ...item, file: fileName }))
+}
+
+function findLastContentWithPath(
+  contents: readonly ImportedRelease[],
+  path: Path,
+): ImportedRelease | undefined {
+  return contents.findLast(({ values }) => getAtPath(values, path) !== undefined)
+}
 
 /**
- * Returns the release with a `find` that also locates values in the other files from which they were merged.
+ * Later files win. But a values file only has a name and namespace in its header comment, so an installer's
+ * file, such as a HelmRelease, always wins over it.
+ */
+function mergeNameAndNamespace(contents: readonly ImportedRelease[]): ReleaseNameAndNamespace {
+  const valuesFiles = contents.filter(({ isValuesFile }) => isValuesFile)
+  const installerFiles = contents.filter(({ isValuesFile }) => !isValuesFile)
+  let nameAndNamespace: ReleaseNameAndNamespace = {}
+  for (const content of [...valuesFiles, ...installerFiles]) {
+    nameAndNamespace = { ...nameAndNamespace, ...content.release }
+  }
+  return nameAndNamespace
+}
+
+/**
+ * Takes the chart version from the last file that has one. Header comments count only if no file names a
+ * version in another way.
+ */
+function selectChartVersion(
+  contents: readonly ImportedRelease[],
+): Pick<ImportedRelease, 'exactChartVersion' | 'declaredChart'> {
+  const contentsWithoutHeader = contents.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
+  const hasVersionOutsideHeader = contentsWithoutHeader.some(
+    ({ exactChartVersion, declaredChart }) => exactChartVersion !== null || declaredChart !== null,
+  )
+  const candidates = hasVersionOutsideHeader ? contentsWithoutHeader : contents
+  return {
+    exactChartVersion:
+      candidates.findLast(({ exactChartVersion }) => exactChartVersion !== null)?.exactChartVersion ?? null,
+    declaredChart: candidates.findLast(({ declaredChart }) => declaredChart !== null)?.declaredChart ?? null,
+  }
+}
+
+/** Returns the last Kubernetes object, Terraform block or Helmfile entry that installs the release. */
+function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDefinition | undefined {
+  for (const { name, content } of files.toReversed()) {
+    const { definition, installer } = content
+    if (!definition) continue
+    const isHelmfileEntry = definition.format === 'yaml' && definition.objectPath[0] === 'releases'
+    if (installer || isHelmfileEntry) return { ...definition, file: name }
+  }
+  return undefined
+}
+
+/**
+ * Returns a copy of the release whose `locateValue` also searches the files from which the release takes
+ * values, such as the values files of an Argo CD Application.
  */
 export async function extendLocatorToFiles(
   release: ImportedRelease,
-  files: readonly InputFile[],
+  referencedFiles: readonly InputFile[],
 ): Promise<ImportedRelease> {
-  const parts: NamedImport[] = []
-  for (const { name, text } of files) {
-    const part = await readInput(text, { shouldReadLikeHelm: true })
-    if (part.ok) parts.push([name, part])
+  const importedFiles: ImportedFile[] = []
+  for (const { name, text } of referencedFiles) {
+    const result = await readInput(text, { shouldReadLikeHelm: true })
+    if (result.ok) importedFiles.push({ name, content: result })
   }
-  const find: ValueLocator = (path) => {
-    // Another version of a template, or a value that is overridden, can have the same path.
-    const value = getAtPath(release.values, path)
-    const isSource = ([, part]: NamedImport): boolean => {
-      const partValue = getAtPath(part.values, path)
-      return partValue === undefined || isObject(partValue) || isSameJson(partValue, value)
-    }
-    // `depth` is the number of keys of the path that were found.
-    const [placeInRelease, placeInPart] = [
-      release.locateValue(path),
-      locateInFiles(parts.filter(isSource), path),
-    ]
-    return placeInPart && placeInPart.depth > (placeInRelease?.depth ?? 0) ? placeInPart : placeInRelease
+  if (importedFiles.length === 0) return release
+
+  const locateValue: ValueLocator = (path) => {
+    const locationInRelease = release.locateValue(path)
+    const candidateFiles = importedFiles.filter(({ content }) => !hasConflictingValue(content, release, path))
+    const locationInFiles = locateInFiles(candidateFiles, path)
+    const keysFoundInRelease = locationInRelease?.depth ?? 0
+    const hasFileMoreKeys = locationInFiles !== null && locationInFiles.depth > keysFoundInRelease
+    return hasFileMoreKeys ? locationInFiles : locationInRelease
   }
-  return parts.length === 0 ? release : { ...release, locateValue: find }
+  return { ...release, locateValue }
 }
 
-/** Locates a path in the last file that has all of it, else in the last file with the longest part of it. */
-function locateInFiles(files: readonly NamedImport[], path: Path): ReturnType<ValueLocator> {
-  let best: ReturnType<ValueLocator> = null
-  for (const [file, { locateValue }] of files) {
-    const place = locateValue(path)
-    if (place && place.depth >= (best?.depth ?? 0)) best = { ...place, file }
+/**
+ * Checks whether a file has a scalar or list at the path that differs from the release's value. Such a value
+ * was overridden, or belongs to another version of a template.
+ */
+function hasConflictingValue(fileContent: ImportedRelease, release: ImportedRelease, path: Path): boolean {
+  const valueInFile = getAtPath(fileContent.values, path)
+  if (valueInFile === undefined || isObject(valueInFile)) return false
+  return !isSameJson(valueInFile, getAtPath(release.values, path))
+}
+
+/**
+ * Locates a path in the last file that has all of its keys, else in the last file that has the most of them.
+ */
+function locateInFiles(files: readonly ImportedFile[], path: Path): ReturnType<ValueLocator> {
+  let bestLocation: ReturnType<ValueLocator> = null
+  for (const { name, content } of files) {
+    const location = content.locateValue(path)
+    const mostKeysFound: number = bestLocation?.depth ?? 0
+    if (location && location.depth >= mostKeysFound) bestLocation = { ...location, file: name }
   }
-  return best
+  return bestLocation
 }

@@ -14,61 +14,71 @@ import {
   type ImportResult,
 } from './result.ts'
 
-// Wraps `importText` with the rules for files: their encoding, empty files, and the header comment that the
-// wizard writes.
+// Imports the text of a file. It adds the rules for files to `importText`: their encoding, empty files, and
+// the header comment that the wizard writes.
 
-interface InputOptions extends ImportOptions {
+interface FileImportOptions extends ImportOptions {
   /** The encoding of the file; null if it is not text. */
   readonly encoding?: FileEncoding | null | undefined
 }
 
-/** Imports the input of any command. An empty text counts as a values file without settings. */
+/** Imports a file in any supported format. An empty text counts as a values file without settings. */
 export async function readInput(
   text: string,
-  { encoding = 'utf-8', ...options }: InputOptions = {},
+  { encoding = 'utf-8', ...options }: FileImportOptions = {},
 ): Promise<ImportResult> {
   if (encoding === null) return createImportFailure('unreadable', t`this is not a text file.`)
-  const imported = await importText(text, { ...options, acceptsEmpty: true })
-  // Other text might be meant as one of the supported formats, but a list can only be a mistake in a values
-  // file.
-  if (!imported.ok) return imported.reason === 'unrecognised' ? explainTopLevelList(text, imported) : imported
-  return imported.isValuesFile
-    ? {
-        ...applyFileHeader(imported, text, options),
-        syntaxDefects: [...reportEncodingDamage(encoding), ...imported.syntaxDefects],
-      }
-    : imported
+  const result = await importText(text, { ...options, acceptsEmpty: true })
+  if (!result.ok) return clarifyFailureForList(result, text)
+  if (!result.isValuesFile) return result
+  return {
+    ...applyFileHeader(result, text, options.chart),
+    syntaxDefects: [...listEncodingDefects(encoding), ...result.syntaxDefects],
+  }
 }
 
 /**
- * Takes the name and namespace from the header comment of a download, and the version if nothing else gives
- * one.
+ * Takes the name, namespace and chart version from the header comment of a values file that was downloaded
+ * from the wizard. A minor that the caller requests wins over the version in the header.
  */
-function applyFileHeader(imported: ImportedRelease, text: string, { chart }: ImportOptions): ImportedRelease {
+function applyFileHeader(
+  importedRelease: ImportedRelease,
+  text: string,
+  requestedMinor: string | undefined,
+): ImportedRelease {
   const header = readFileHeader(text)
-  const minor = chartMinorsNewestFirst.find((candidate) => header?.version.startsWith(`${candidate}.`))
-  // The header is ignored if the text names a version in another way, or was converted from before 0.20.
-  if (!header || !minor || imported.declaredChart || imported.convertedFromDistro !== null) return imported
+  if (!header) return importedRelease
   const { version, name, namespace } = header
-  const namedRelease = { ...imported, release: { name, namespace } }
-  // A version that the caller requests wins over the header.
-  if (chart !== undefined) return namedRelease
+  const headerMinor = chartMinorsNewestFirst.find((minor) => version.startsWith(`${minor}.`))
+  const hasOtherVersionSource = importedRelease.declaredChart !== null
+  const isFromLegacyFormat = importedRelease.convertedFromDistro !== null
+  if (!headerMinor || hasOtherVersionSource || isFromLegacyFormat) return importedRelease
+
+  const namedRelease = { ...importedRelease, release: { name, namespace } }
+  if (requestedMinor !== undefined) return namedRelease
+  // This call fills in `versionSource` if it keeps the version.
   return acceptHeaderVersion({
     ...namedRelease,
     exactChartVersion: version,
-    declaredChart: { minor, versionSource: '' },
-    targetMinor: minor,
+    declaredChart: { minor: headerMinor, versionSource: '' },
+    targetMinor: headerMinor,
   })
 }
 
-function explainTopLevelList(text: string, failure: ImportFailure): ImportFailure {
-  const fragment = parseYaml(text)
-  // For a list, `readValues` fails with a message that explains the mistake.
-  const parsed = fragment.ok && Array.isArray(fragment.value) ? readValues(text) : null
-  return parsed?.ok === false ? { ...failure, message: parsed.message } : failure
+/**
+ * If an unrecognised text is a YAML list, it can only be a values file with a mistake. The general message
+ * about supported formats is then replaced with the message of `readValues`, which explains that mistake.
+ */
+function clarifyFailureForList(failure: ImportFailure, text: string): ImportFailure {
+  if (failure.reason !== 'unrecognised') return failure
+  const parsedYaml = parseYaml(text)
+  const isList = parsedYaml.ok && Array.isArray(parsedYaml.value)
+  if (!isList) return failure
+  const valuesResult = readValues(text)
+  return valuesResult.ok ? failure : { ...failure, message: valuesResult.message }
 }
 
-const reportEncodingDamage = (encoding: FileEncoding): readonly PasteProblem[] =>
-  encoding === 'utf-8'
-    ? []
-    : [{ message: t`Helm cannot read the encoding of this file. Save it as UTF-8.`, line: 1 }]
+function listEncodingDefects(encoding: FileEncoding): readonly PasteProblem[] {
+  if (encoding === 'utf-8') return []
+  return [{ message: t`Helm cannot read the encoding of this file. Save it as UTF-8.`, line: 1 }]
+}

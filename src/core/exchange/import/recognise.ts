@@ -21,7 +21,7 @@ import { explainUnusableOutput, explainUnrecognisedText } from './unrecognised.t
 // Detects the format of a text by trying each reader in turn, and returns the vCluster release in it.
 
 /**
- * The order matters: the first reader that returns a result wins.
+ * The order matters: the first reader that returns a release or a failure ends the search.
  *
  * Add an import format:
  * 1. Export an `ImportReader` from a new file in `readers/`, like `base64-config.ts`. It returns null for
@@ -43,70 +43,93 @@ const readers: readonly ImportReader[] = [
   unknownValuesReader,
 ]
 
-/** These are skipped for the files embedded in a script or guide. */
-const topLevelOnly = new Set([emptyTextReader, terraformReader, base64ConfigReader])
-const embeddedReaders = readers.filter((reader) => !topLevelOnly.has(reader))
+/** These readers are skipped for the files that are embedded in a script or guide. */
+const topLevelOnlyReaders = new Set([emptyTextReader, terraformReader, base64ConfigReader])
+const embeddedFileReaders = readers.filter((reader) => !topLevelOnlyReaders.has(reader))
 
-/** Finds the vCluster release in any text. Its work is bounded. */
+const byteOrderMark = '\ufeff'
+
+/** `helm install --dry-run` prints the manifests between these two headings. */
+const manifestHeadingPattern = /^MANIFEST:[ \t]*\r?$/m
+const notesHeadingPattern = /^NOTES:/m
+
+/** Reuses the documents if the same text is imported again. */
+const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text))
+
+/**
+ * Finds the vCluster release in a text of any format, or returns a failure that explains why there is none.
+ */
 export function recogniseRelease(
   text: string,
-  tree: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderResult {
-  const source = text.startsWith('\ufeff') ? text.slice(1) : text
-  return runReaders(readers, createReaderInput(source, extractDryRunManifests(source), tree, options))
+  const wholeText = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
+  const yamlText = extractDryRunManifests(wholeText) ?? wholeText
+  return runReaders(readers, createReaderInput({ wholeText, yamlText }, knownSettings, options))
 }
 
-function runReaders(candidates: readonly ImportReader[], input: ReaderInput): ReaderResult {
-  for (const reader of candidates) {
+/** Returns the manifests in the output of `helm install --dry-run`, or null for any other text. */
+function extractDryRunManifests(text: string): string | null {
+  const [, textAfterHeading] = text.split(manifestHeadingPattern)
+  return textAfterHeading?.split(notesHeadingPattern)[0] ?? null
+}
+
+function createReaderInput(
+  { wholeText, yamlText }: { readonly wholeText: string; readonly yamlText: string },
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): ReaderInput {
+  // The text is split and parsed at most once, when the first reader needs it.
+  const getDocuments = memoizeRecent(() => splitDocumentsCached(yamlText))
+  const getParsedYaml = memoizeRecent(() =>
+    parseYamlReleases(yamlText, getDocuments(), knownSettings, options),
+  )
+  const importEmbeddedFiles = (filesText: string): ReaderResult => {
+    const input = createReaderInput({ wholeText: filesText, yamlText: filesText }, knownSettings, options)
+    return runReaders(embeddedFileReaders, input)
+  }
+  return {
+    wholeText,
+    text: yamlText,
+    settingLifetimes: knownSettings,
+    options,
+    getDocuments,
+    getParsedYaml,
+    importEmbeddedFiles,
+  }
+}
+
+function runReaders(readersInOrder: readonly ImportReader[], input: ReaderInput): ReaderResult {
+  for (const reader of readersInOrder) {
     const result = reader(input)
     if (result) return result
   }
-  return explainFailure(input)
+  return explainMissingRelease(input)
 }
 
 /**
  * Explains why no reader has found a release. It tries the reasons from the most specific to the most
  * general.
  */
-function explainFailure({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
-  // `chosen` is the outcome of picking one release, and `failure` the first YAML syntax error.
-  const { objectReleases, chosen, parsedDocuments, firstFailure, kubernetesObjects, plainMaps } =
-    getParsedYaml()
-  const allObjects = [...kubernetesObjects, ...plainMaps].map(({ object }) => object)
-  return (
-    objectReleases.find((result) => !result.ok) ??
-    (chosen?.ok === false ? chosen : null) ??
-    explainUnusableOutput(getDocuments()) ??
-    (looksLikeYaml(parsedDocuments) ? null : explainOtherLanguage(text)) ??
-    (firstFailure &&
-      (explainUnreadableGuide(text, firstFailure) ?? explainCutExcerpt(text) ?? firstFailure)) ??
-    explainUnrecognisedText(getDocuments(), allObjects)
-  )
+function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
+  const parsedYaml = getParsedYaml()
+  const unreadableObjectFailure = parsedYaml.objectReleases.find((result) => !result.ok)
+  if (unreadableObjectFailure) return unreadableObjectFailure
+
+  const selectionResult = parsedYaml.chosen
+  if (selectionResult && !selectionResult.ok) return selectionResult
+
+  const pasteFailure = explainUnusableOutput(getDocuments())
+  if (pasteFailure) return pasteFailure
+
+  const otherLanguageFailure = looksLikeYaml(parsedYaml.parsedDocuments) ? null : explainOtherLanguage(text)
+  if (otherLanguageFailure) return otherLanguageFailure
+
+  const syntaxFailure = parsedYaml.firstFailure
+  if (syntaxFailure)
+    return explainUnreadableGuide(text, syntaxFailure) ?? explainCutExcerpt(text) ?? syntaxFailure
+
+  const allObjects = [...parsedYaml.kubernetesObjects, ...parsedYaml.plainMaps].map(({ object }) => object)
+  return explainUnrecognisedText(getDocuments(), allObjects)
 }
-
-const splitCached = memoizeRecent((text: string) => splitDocuments(text))
-
-/** `source` is the whole text, and `text` the part to parse as YAML. `tree` lists the chart's settings. */
-function createReaderInput(
-  source: string,
-  text: string,
-  tree: KnownSettingsTree,
-  options: ImportOptions,
-): ReaderInput {
-  const documents = memoizeRecent(() => splitCached(text))
-  return {
-    wholeText: source,
-    text,
-    settingLifetimes: tree,
-    options,
-    getDocuments: documents,
-    getParsedYaml: memoizeRecent(() => parseYamlReleases(text, documents(), tree, options)),
-    importEmbeddedFiles: (filesText) =>
-      runReaders(embeddedReaders, createReaderInput(filesText, filesText, tree, options)),
-  }
-}
-
-/** Returns the manifests in the output of `helm install --dry-run`; any other text is returned unchanged. */
-const extractDryRunManifests = (text: string): string =>
-  text.split(/^MANIFEST:[ \t]*\r?$/m)[1]?.split(/^NOTES:/m)[0] ?? text

@@ -6,8 +6,14 @@ import { createCautionNote } from './result.ts'
 import { expandShellVariables, fillCiTemplateVariables } from './shell-words.ts'
 import { trackScriptVariables } from './variables.ts'
 
-/** `{{ .version | default "0.33.1" }}` in Go templates, `{{ version | default('0.33.1') }}` in Jinja. */
-const templateDefaultPattern = /^\{\{[^{}]*\bdefault[ (]+["']([^"']+)["'][^{}]*\}\}$/
+// Finds a usable chart version for a release whose version is a placeholder of a shell, pipeline or template.
+
+/**
+ * Matches `{{ .version | default "0.33.1" }}` in Go templates, and `{{ version | default('0.33.1') }}` in
+ * Jinja.
+ */
+const templateDefaultPattern = /^\{\{[^{}]*\bdefault[ (]+["'](?<defaultValue>[^"']+)["'][^{}]*\}\}$/
+const maxPlaceholderLength = 200
 
 /**
  * If the chart version is a placeholder with a default, such as `${VERSION:-0.33.1}`, uses that default and
@@ -15,13 +21,34 @@ const templateDefaultPattern = /^\{\{[^{}]*\bdefault[ (]+["']([^"']+)["'][^{}]*\
  */
 export function applyDefaultChartVersion(release: FoundRelease): FoundRelease {
   const { chart, document, notes } = release
-  const placeholder = chart.version
-  if (placeholder === null || placeholder.length > 200 || !isPlaceholder(placeholder)) return release
-  const line = document.text.split('\n').findIndex((sourceLine) => sourceLine.includes(placeholder))
-  const filled = fillCiTemplateVariables(placeholder, trackScriptVariables(document.text)(line))
+  const writtenVersion = chart.version
+  if (writtenVersion === null || writtenVersion.length > maxPlaceholderLength) return release
+  if (!isPlaceholder(writtenVersion)) return release
+
+  const defaultVersion = readPlaceholderDefault(fillPipelineVariables(writtenVersion, document.text))
+  if (parseChartMinor(defaultVersion) === null) return release
+  const message = t`The chart version is ${writtenVersion}. Its default ${defaultVersion} is used, which another tool can override.`
+  return {
+    ...release,
+    chart: { ...chart, version: defaultVersion },
+    notes: [...notes, createCautionNote(message)],
+  }
+}
+
+/** Replaces a tag such as `${{ env.VERSION }}` with the value that the same file gives to that variable. */
+function fillPipelineVariables(placeholder: string, fileText: string): string {
+  const lineIndex = fileText.split('\n').findIndex((line) => line.includes(placeholder))
+  const getLineVariables = trackScriptVariables(fileText)
+  return fillCiTemplateVariables(placeholder, getLineVariables(lineIndex))
+}
+
+/**
+ * Returns the default in a template tag or shell variable. A text without one is returned with its
+ * placeholders.
+ */
+function readPlaceholderDefault(placeholder: string): string {
+  const templateDefault = templateDefaultPattern.exec(placeholder)?.groups?.['defaultValue']
+  if (templateDefault !== undefined) return templateDefault
   // With no known variables, `${VERSION:-0.33.1}` expands to its default.
-  const version = templateDefaultPattern.exec(filled)?.[1] ?? expandShellVariables(filled, () => undefined)
-  if (parseChartMinor(version) === null) return release
-  const message = t`The chart version is ${placeholder}. Its default ${version} is used, which another tool can override.`
-  return { ...release, chart: { ...chart, version }, notes: [...notes, createCautionNote(message)] }
+  return expandShellVariables(placeholder, () => undefined)
 }

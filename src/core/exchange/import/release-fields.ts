@@ -1,38 +1,56 @@
 import { t } from '../../../i18n/index.ts'
-import { asMap, isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
+import { asMap, isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import {
-  type FoundRelease,
-  buildValuesElsewhereNote,
-  buildReusedValuesNote,
-  readNonEmptyText,
-  type ValuesLayerSource,
-} from './found-release.ts'
-import type { SetOptionKind, SetOption } from './helm-set.ts'
-import {
-  describeReference,
-  mergeReferencedValues,
-  parseValuesReferences,
-  findReferencedText,
-} from './references.ts'
+import { buildValuesElsewhereNote, buildReusedValuesNote, type ValuesLayerSource } from './found-release.ts'
+import { mergeReferencedValues } from './references.ts'
+import { readSetFields, setFieldNames } from './release-set-fields.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
-import { sortSetOptions, stringifyValue, buildSetFileOption, buildSetOption } from './set-options.ts'
+import { sortSetOptions, stringifyValue } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
 import type { ValueLayers } from './value-layers.ts'
 
-// Many tools describe a Helm release as a map with similar fields (`values`, `valuesFiles`, `set` and so on).
-// This file reads the values from such a map (`entry`), whichever tool it belongs to.
+// Many tools describe a Helm release as a map with similar fields: `values`, `valuesFiles`, `set` and so on.
+// This file reads the values from such a release map, whichever tool it belongs to.
+
+/** Either the path of values in the release map, or the values themselves if no single path leads to them. */
+type ValuesSource = ValueLayers['mainValuesSource']
+
+/** All that the fields of a release map say about its values. */
+interface ReleaseValues {
+  /**
+   * The values, not yet merged. From the weakest to the strongest: base, main, overriding, `--set` options.
+   */
+  readonly layers: ValueLayers
+  readonly notes: readonly ImportNote[]
+  /** The ConfigMaps and Secrets from which `valuesFrom` takes values. */
+  readonly valuesSourceObjects: readonly JsonObject[]
+  /**
+   * In a Helmfile, `values` is a list of maps and file names. Its items are kept so that a caller with access
+   * to the files can merge them in order. Null unless the release map has exactly one inline values field,
+   * and it is a list.
+   */
+  readonly valuesListItems: readonly ValuesLayerSource[] | null
+  readonly hasValuesFields: boolean
+}
+
+/** The content of one inline values field. */
+interface InlineField {
+  readonly source: ValuesSource
+  readonly notes: readonly ImportNote[]
+  /** Only set if the field is a list. */
+  readonly listItems?: readonly ValuesLayerSource[]
+}
 
 /**
- * Fields with values in maps that install a chart; later ones override earlier ones. Sources:
- * helmfile.readthedocs.io (releases), the kustomize reference (helmCharts), fleet.rancher.io (fleet.yaml),
+ * The fields that contain values inline; later ones override earlier ones. Sources: helmfile.readthedocs.io
+ * (releases), the kustomize reference (helmCharts), fleet.rancher.io (fleet.yaml),
  * crossplane-contrib/provider-helm (Release), projectsveltos.io (helmCharts), Ansible's kubernetes.core.helm,
  * skaffold.dev (releases), docs.k0sproject.io (extensions), Cluster API's HelmChartProxy, Rancher's App and
  * pulumi.com (Release).
  */
-const valuesFieldNames = [
+const inlineFieldNames = [
   'valuesContent',
   'valuesInline',
   'values',
@@ -42,7 +60,7 @@ const valuesFieldNames = [
   'overrides',
 ] as const
 
-/** Fields that name files with values; Helmfile's are encrypted. */
+/** The fields that name values files. Helmfile's `secrets` names encrypted ones. */
 const fileFieldNames = [
   'valuesFile',
   'valuesFiles',
@@ -53,199 +71,160 @@ const fileFieldNames = [
   'secrets',
 ] as const
 
-/** Fields with single values, as lists of names with values, or as maps. */
-const setKindByField: Readonly<Record<string, SetOptionKind>> = {
-  set: 'auto',
-  setTemplate: 'auto',
-  setString: 'string',
-  setStringTemplate: 'string',
-  setValues: 'auto',
-  setValueTemplates: 'auto',
-  setFiles: 'file',
-}
+const knownFieldNames: ReadonlySet<string> = new Set([
+  ...inlineFieldNames,
+  ...fileFieldNames,
+  ...setFieldNames,
+  'valuesFrom',
+  'templateValues',
+  // This field only says how Kustomize merges a values file with the inline values.
+  'valuesMerge',
+])
 
-/** Names of fields that may contain values, also in tools that are not known here. */
-const mayHaveValues = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
+/**
+ * Matches field names that suggest values: `extraValues`, `valuesUrl`, `secretRef`, `overrideFiles`,
+ * `inherit`, `setJson`.
+ */
+const valuesLikeNamePattern = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
+const reuseFlagPattern = /reuse/i
 
-/** The values that the fields of a release define. */
-export interface ValuesFields extends Pick<FoundRelease, 'notes' | 'valuesSourceObjects'> {
-  readonly layers: ValueLayers
-  readonly hasValuesFields: boolean
-  /**
-   * The items of the values field, if it is a list as in Helmfile and the release has no other such field.
-   */
-  readonly listedSources: readonly ValuesLayerSource[] | null
-}
+/** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
+const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
 
-/** Reads all values of a release, and names the fields that cannot be read. */
+const emptyValuesSource: ValuesSource = { decodedValues: {} }
+
+/**
+ * Reads all values of a release map, with notes about the fields that cannot be read. Later sources override
+ * earlier ones: `valuesFrom`, the inline values fields, `templateValues`, and fields such as `set`.
+ */
 export function readReleaseFields(
-  entry: JsonObject,
+  releaseMap: JsonObject,
   namespace: string | null,
   allObjects: readonly JsonObject[],
-): ValuesFields {
-  const presentFields = valuesFieldNames.filter((key) => entry[key] !== undefined && entry[key] !== null)
-  const lastField = presentFields.at(-1)
-  const lowerLayers = presentFields.slice(0, -1).map((key) => readLayer(entry, key))
-  const topLayer: Layer =
-    lastField === undefined
-      ? { mainValuesSource: { decodedValues: {} }, notes: [] }
-      : readLayer(entry, lastField)
-  const referenced = mergeReferencedValues(
-    toListOfOneOrMany(entry['valuesFrom']),
+): ReleaseValues {
+  const valuesFrom = mergeReferencedValues(
+    toListOfOneOrMany(releaseMap['valuesFrom']),
     ['valuesFrom'],
     namespace,
     allObjects,
   )
-  const options = readSetOptions(entry, namespace, allObjects)
-  const fileNotes = fileFieldNames.flatMap((key) =>
-    toListOfOneOrMany(entry[key]).map((file) => buildValuesElsewhereNote(stringifyValue(file), [key])),
-  )
-  const unreadFieldNotes = noteUnreadFields(entry)
+  const inlineFields = inlineFieldNames
+    .filter((fieldName) => releaseMap[fieldName] !== undefined && releaseMap[fieldName] !== null)
+    .map((fieldName) => readInlineField(releaseMap, fieldName))
+  const setOptions = readSetFields(releaseMap, namespace, allObjects)
   const notes = [
-    ...lowerLayers.flatMap((layer) => layer.notes),
-    ...topLayer.notes,
-    ...referenced.notes,
-    ...fileNotes,
-    ...unreadFieldNotes,
+    ...inlineFields.flatMap((field) => field.notes),
+    ...valuesFrom.notes,
+    ...listValuesFileNotes(releaseMap),
+    ...listUnknownFieldNotes(releaseMap),
   ]
+
+  // The last inline field is the main source. The earlier ones are merged into the base values.
+  const mainField = inlineFields.at(-1)
+  const earlierFields = inlineFields.slice(0, -1)
+  let baseValues = valuesFrom.values
+  for (const { source } of earlierFields) {
+    baseValues = mergeValues(baseValues, resolveValuesSource(releaseMap, source))
+  }
   return {
     layers: {
-      baseValues: lowerLayers.reduce(
-        (baseValues, layer) => mergeValues(baseValues, readLayerValues(entry, layer.mainValuesSource)),
-        referenced.values,
-      ),
-      mainValuesSource: topLayer.mainValuesSource,
-      overridingValues: readFleetTemplateValues(entry),
-      setOptions: sortSetOptions(options),
+      baseValues,
+      mainValuesSource: mainField?.source ?? emptyValuesSource,
+      overridingValues: readTemplateValuesField(releaseMap),
+      setOptions: sortSetOptions(setOptions),
     },
     notes,
-    valuesSourceObjects: referenced.usedObjects,
-    listedSources: lowerLayers.length === 0 ? (topLayer.listedSources ?? null) : null,
-    hasValuesFields: lastField !== undefined || options.length > 0 || notes.length > 0,
+    valuesSourceObjects: valuesFrom.usedObjects,
+    valuesListItems: earlierFields.length === 0 ? (mainField?.listItems ?? null) : null,
+    hasValuesFields: inlineFields.length > 0 || setOptions.length > 0 || notes.length > 0,
   }
 }
 
-type Layer = Pick<ValueLayers, 'mainValuesSource'> &
-  Pick<FoundRelease, 'notes'> & { readonly listedSources?: readonly ValuesLayerSource[] }
+/** Returns the values that a source contains, or those to which its path leads in the release map. */
+export function resolveValuesSource(releaseMap: JsonObject, source: ValuesSource): JsonObject {
+  return 'decodedValues' in source
+    ? source.decodedValues
+    : parseInlineValues(getAtPath(releaseMap, source.path))
+}
 
-/** Checks whether a string contains values instead of a file name. */
-const isYaml = (text: string): boolean => /\n|^[\w.-]+:(?:\s|$)/.test(text)
+function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField {
+  const content = releaseMap[fieldName]
+  if (Array.isArray(content)) return readValuesList(content as readonly Json[], fieldName)
+  const isFilledInByOtherTool =
+    typeof content === 'string' && !content.includes('\n') && isPlaceholder(content)
+  if (isFilledInByOtherTool)
+    return { source: emptyValuesSource, notes: [buildValuesElsewhereNote(content, [fieldName])] }
+  return { source: { path: [fieldName] }, notes: [] }
+}
+
+/** Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. */
+function readValuesList(items: readonly Json[], fieldName: string): InlineField {
+  const listItems: ValuesLayerSource[] = []
+  const inlineItems: { readonly path: Path; readonly values: JsonObject }[] = []
+  const notes: ImportNote[] = []
+  for (const [index, item] of items.entries()) {
+    const path = [fieldName, String(index)]
+    const isFileName = typeof item === 'string' && !inlineYamlPattern.test(item)
+    if (isFileName) {
+      const missingFileNote = buildValuesElsewhereNote(item, path)
+      listItems.push({ file: item, missingFileNote })
+      notes.push(missingFileNote)
+      continue
+    }
+    const values = parseInlineValues(item)
+    listItems.push({ values })
+    if (isObject(item) || typeof item === 'string') inlineItems.push({ path, values })
+  }
+
+  // The path of a sole inline item is kept, so that its values can be located in the text.
+  const soleItem = inlineItems.length === 1 ? inlineItems[0] : undefined
+  if (soleItem) return { source: { path: soleItem.path }, notes, listItems }
+  const mergedValues = inlineItems.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {})
+  return { source: { decodedValues: mergedValues }, notes, listItems }
+}
+
+/** Returns the values in a map or YAML text. Anything else, and invalid YAML, has no values. */
+function parseInlineValues(content: Json | undefined): JsonObject {
+  if (isObject(content)) return content
+  if (typeof content !== 'string') return {}
+  const parsed = readTemplatedValues(content)
+  return parsed.ok ? parsed.values : {}
+}
 
 /**
- * Returns the path of the values in one field, or the values themselves if they had to be merged. In Helmfile
- * the field is a list of maps and file names, in which later items win.
+ * In Rancher Fleet, `templateValues` has a template for each top-level key, which replaces that key in
+ * `values`.
  */
-function readLayer(entry: JsonObject, key: string): Layer {
-  const field = entry[key]
-  const isFilledInLater = typeof field === 'string' && !field.includes('\n') && isPlaceholder(field)
-  if (isFilledInLater)
-    return { mainValuesSource: { decodedValues: {} }, notes: [buildValuesElsewhereNote(field, [key])] }
-  if (!Array.isArray(field)) return { mainValuesSource: { path: [key] }, notes: [] }
-  const items = [...(field as readonly Json[]).entries()]
-  const inlineItems = items.filter(([, item]) => isObject(item) || (typeof item === 'string' && isYaml(item)))
-  const listedSources = items.map(([index, item]): ValuesLayerSource =>
-    typeof item === 'string' && !isYaml(item)
-      ? { file: item, missingFileNote: buildValuesElsewhereNote(item, [key, String(index)]) }
-      : { values: toValues(item) },
+function readTemplateValuesField(releaseMap: JsonObject): JsonObject {
+  const entries = Object.entries(asMap(releaseMap['templateValues'])).map(
+    ([key, template]): [string, Json] => {
+      const values = parseInlineValues(template)
+      return [key, Object.keys(values).length > 0 ? values : template]
+    },
   )
-  const notes = listedSources.flatMap((source) =>
-    'missingFileNote' in source ? [source.missingFileNote] : [],
-  )
-  const [onlyItem] = inlineItems
-  if (onlyItem && inlineItems.length === 1) {
-    const [index] = onlyItem
-    return { mainValuesSource: { path: [key, String(index)] }, notes, listedSources }
-  }
-  const computed = inlineItems.reduce<JsonObject>(
-    (merged, [, item]) => mergeValues(merged, toValues(item)),
-    {},
-  )
-  return { mainValuesSource: { decodedValues: computed }, notes, listedSources }
+  return Object.fromEntries(entries)
 }
 
-function toValues(value: Json | undefined): JsonObject {
-  if (isObject(value)) return value
-  const parsed = typeof value === 'string' ? readTemplatedValues(value) : null
-  return parsed?.ok ? parsed.values : {}
-}
-
-/** Returns the values of a layer that `readReleaseFields` found. */
-export const readLayerValues = (entry: JsonObject, mainValues: ValueLayers['mainValuesSource']): JsonObject =>
-  'decodedValues' in mainValues ? mainValues.decodedValues : toValues(getAtPath(entry, mainValues.path))
-
-function readSetOptions(
-  entry: JsonObject,
-  namespace: string | null,
-  allObjects: readonly JsonObject[],
-): readonly SetOption[] {
-  const namedOptions = Object.entries(setKindByField).flatMap(([field, kind]) => {
-    const fieldValue = entry[field]
-    if (isObject(fieldValue))
-      return Object.entries(fieldValue).map(([name, value]) => buildSetOption(name, value, kind))
-    return toListOfOneOrMany(fieldValue).flatMap((item) => readSetItem(item, kind, namespace, allObjects))
-  })
-  // Ansible has a list of its own, with the whole option in `value`.
-  const kinds: Readonly<Record<string, SetOptionKind>> = { string: 'string', json: 'json', file: 'file' }
-  const ansibleOptions = toListOfOneOrMany(entry['set_values']).map((item) => ({
-    kind: kinds[readNonEmptyText(item, ['value_type']) ?? ''] ?? ('auto' as const),
-    text: readNonEmptyText(item, ['value']) ?? '',
-  }))
-  return [...namedOptions, ...ansibleOptions]
-}
-
-function readSetItem(
-  item: Json,
-  kind: SetOptionKind,
-  namespace: string | null,
-  allObjects: readonly JsonObject[],
-): readonly SetOption[] {
-  const name = readNonEmptyText(item, ['name'])
-  if (name === null) return typeof item === 'string' ? [{ kind, text: item }] : []
-  const file = readNonEmptyText(item, ['file'])
-  if (file !== null) return [buildSetFileOption(name, file)]
-  const source = getAtPath(item, ['valueFrom'])
-  const [reference] = source === undefined ? [] : parseValuesReferences(source, namespace, 'value')
-  if (reference) {
-    const referenced = findReferencedText(allObjects, reference)
-    return [
-      referenced
-        ? buildSetOption(name, referenced.text, kind)
-        : buildSetFileOption(name, describeReference(reference)),
-    ]
-  }
-  const listItems = getAtPath(item, ['values'])
-  const value = Array.isArray(listItems) ? `{${listItems.map(String).join(',')}}` : getAtPath(item, ['value'])
-  return value === undefined ? [] : [buildSetOption(name, value, kind)]
-}
-
-/** Fleet fills in a template for each of these keys, which replaces the one in `values`. */
-function readFleetTemplateValues(entry: JsonObject): JsonObject {
-  return Object.fromEntries(
-    Object.entries(asMap(entry['templateValues'])).map(([key, text]) => {
-      const parsed = toValues(text)
-      return [key, Object.keys(parsed).length > 0 ? parsed : text]
-    }),
+function listValuesFileNotes(releaseMap: JsonObject): readonly ImportNote[] {
+  return fileFieldNames.flatMap((fieldName) =>
+    toListOfOneOrMany(releaseMap[fieldName]).map((file) =>
+      buildValuesElsewhereNote(stringifyValue(file), [fieldName]),
+    ),
   )
 }
-
-const knownFields: ReadonlySet<string> = new Set([
-  ...valuesFieldNames,
-  ...fileFieldNames,
-  ...Object.keys(setKindByField),
-  'valuesFrom',
-  'templateValues',
-  'set_values',
-  // How Kustomize merges a file with the values next to it.
-  'valuesMerge',
-])
 
 /** Returns notes about fields that may change the values in a way that we do not know. */
-function noteUnreadFields(entry: JsonObject): readonly ImportNote[] {
-  return Object.entries(entry).flatMap(([key, value]) => {
-    const isUnset = value === false || value === null || value === ''
-    if (knownFields.has(key) || !mayHaveValues.test(key) || isUnset) return []
-    if (value === true) return /reuse/i.test(key) ? [buildReusedValuesNote([key])] : []
-    const message = t`This field is not read. It may change the values.`
-    return [createMissingValuesNote(message, [key])]
-  })
+function listUnknownFieldNotes(releaseMap: JsonObject): readonly ImportNote[] {
+  const notes: ImportNote[] = []
+  for (const [fieldName, content] of Object.entries(releaseMap)) {
+    const isUnset = content === false || content === null || content === ''
+    if (isUnset || knownFieldNames.has(fieldName) || !valuesLikeNamePattern.test(fieldName)) continue
+    const isEnabledFlag = content === true
+    if (!isEnabledFlag) {
+      notes.push(createMissingValuesNote(t`This field is not read. It may change the values.`, [fieldName]))
+    } else if (reuseFlagPattern.test(fieldName)) {
+      notes.push(buildReusedValuesNote([fieldName]))
+    }
+  }
+  return notes
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { rewriteFile, rewriteValues } from './rewrite.ts'
+import { rewriteFile } from './rewrite.ts'
+import { rewriteValues } from './write-values-back.ts'
 
 const wanted = (values: string, version = '0.36.1') => ({ release: 'team', values, version })
 
@@ -41,9 +42,9 @@ ${more}`
 
 test('a HelmRelease keeps everything except version and values', async () => {
   const text = helmRelease.replace('0.35.3', '0.36.1').replace('replicas: 3', 'replicas: 5')
-  expect(await rewriteFile(helmRelease, wanted(values(5)))).toEqual({ text, open: [] })
+  expect(await rewriteFile(helmRelease, wanted(values(5)))).toEqual({ text, unwrittenParts: [] })
   const isSame = await rewriteFile(helmRelease, wanted(values(3), '0.35.3'))
-  expect(isSame).toEqual({ text: helmRelease, open: [] })
+  expect(isSame).toEqual({ text: helmRelease, unwrittenParts: [] })
 })
 
 test('comments of the values editor are included', async () => {
@@ -73,12 +74,12 @@ test.each([
   const [before, after] = ['true', 'false'].map((flag) => application(helm.replace('REPLACE', flag)))
   const text = helm.includes('Ours') ? '# Ours.\n' : ''
   const result = await rewriteFile(before ?? '', wanted(`${text}telemetry:\n  enabled: false\n`))
-  expect(result).toEqual({ text: after?.replace('0.35.3', '0.36.1'), open: [] })
+  expect(result).toEqual({ text: after?.replace('0.35.3', '0.36.1'), unwrittenParts: [] })
 })
 
 test('values are added to a file that has none', async () => {
   const result = await rewriteFile(application(''), wanted('telemetry:\n  enabled: false\n', '0.35.3'))
-  expect(result?.open).toEqual([])
+  expect(result?.unwrittenParts).toEqual([])
   expect(result?.text).toContain('valuesObject:')
   expect(result?.text).toContain('project: tenants # not the default')
 })
@@ -86,12 +87,12 @@ test('values are added to a file that has none', async () => {
 test('settings that override the values are reported, and values are not written in vain', async () => {
   const set = '    helm:\n      parameters:\n        - {name: telemetry.enabled, value: "true"}'
   const result = await rewriteFile(application(set), wanted('telemetry:\n  enabled: false\n'))
-  expect(result).toEqual({ text: application(set).replace('0.35.3', '0.36.1'), open: ['values'] })
+  expect(result).toEqual({ text: application(set).replace('0.35.3', '0.36.1'), unwrittenParts: ['values'] })
   const other = await rewriteFile(
     application(set),
     wanted('telemetry:\n  enabled: true\nsync:\n  toHost:\n    ingresses:\n      enabled: true\n'),
   )
-  expect(other?.open).toEqual([])
+  expect(other?.unwrittenParts).toEqual([])
 })
 
 const terraform = (tail: string): string => `provider "helm" {
@@ -113,17 +114,17 @@ test('Terraform with inline values, and with a separate file', async () => {
   const inside = terraform('values = [<<-EOT\n    # Ours.\n    telemetry:\n      enabled: true\n  EOT\n  ]')
   expect(await rewriteFile(inside, wanted('# Ours.\ntelemetry:\n  enabled: false\n'))).toEqual({
     text: inside.replace('0.35.3', '0.36.1').replace('true', 'false'),
-    open: [],
+    unwrittenParts: [],
   })
   for (const template of ['${HOME}', '"%{ if a }"'])
     expect(await rewriteFile(inside, wanted(`telemetry:\n  machineID: ${template}\n`))).toHaveProperty(
-      'open',
+      'unwrittenParts',
       ['values'],
     )
   const beside = terraform('values = [file("values.yaml")]')
   expect(await rewriteFile(beside, wanted('telemetry:\n  enabled: false\n'))).toEqual({
     text: beside.replace('0.35.3', '0.36.1'),
-    open: ['values'],
+    unwrittenParts: ['values'],
   })
 })
 
@@ -134,7 +135,10 @@ test('a version that is not in the file stays open', async () => {
     / {2}chart:\n(?: {4}.*\n)+/,
     '  chartRef: {kind: OCIRepository, name: v}\n',
   )
-  expect(await rewriteFile(elsewhere, wanted(values(3)))).toEqual({ text: elsewhere, open: ['version'] })
+  expect(await rewriteFile(elsewhere, wanted(values(3)))).toEqual({
+    text: elsewhere,
+    unwrittenParts: ['version'],
+  })
 })
 
 const script = (server: string): string =>

@@ -1,243 +1,160 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import type { JsonObject } from '../../text/json.ts'
-import type { SourceDocument } from '../../text/values/documents.ts'
-import { parseInstallCommand } from './command.ts'
-import { findFileEdits } from './command-files.ts'
-import { extractInlineCode } from './command-lines.ts'
-import {
-  type FoundCommand,
-  type CommandRelease,
-  buildCommandRelease,
-  getWrittenFileOrigin,
-} from './command-release.ts'
+import { type FoundCommand, type CommandRelease, getWrittenFileOrigin } from './command-release.ts'
 import type { FoundRelease } from './found-release.ts'
-import { detectOtherLanguage } from './other-language.ts'
-import { createImportFailure, type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
-import { findShellCommands } from './shell.ts'
-import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
+import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
+import { evaluateInstallCommands, formatReleaseKey } from './script-commands.ts'
 import { readTemplatedValues } from './templates.ts'
 import { createValuesRelease } from './values-file.ts'
-import { detectValuesFormat } from './values-format.ts'
-import { trackScriptVariables } from './variables.ts'
-import { type WrittenFile, findWrittenFiles } from './written-files.ts'
+import { detectValuesFormat, type ValuesFormat } from './values-format.ts'
+import type { WrittenFile } from './written-files.ts'
 
-// Imports releases from a shell script or a guide: it finds the commands that install vCluster and the values
-// files that the text writes for them.
+// Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
+// user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
+// the commands that really run.
+
+type ScriptResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
+
+const maxUnusedValuesNotes = 5
+
+const commentLinePattern = /^\s*#/
+/**
+ * Matches `| kubectl apply` and `| kubectl --context a create`, with up to 200 characters before the verb.
+ */
+const pipeToKubectlPattern = /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/
 
 /**
- * Returns the virtual clusters that a script or guide installs with `helm` or `vcluster`. Without such a
- * command, each values file that the text writes is a candidate. The list is empty if there is neither.
+ * Returns the virtual clusters that a text installs with `helm` or `vcluster`. Without such a command, each
+ * values file that the text spells out becomes a release. The list is empty if there is neither.
  * @param isYaml whether the text is YAML, such as a workflow
  */
-export function readScript(
-  text: string,
-  tree: KnownSettingsTree,
-  isYaml: boolean,
-): { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure {
-  const script = readCommands(text, (file) => detectFileFormat(file, tree), isYaml)
+export function readScript(text: string, knownSettings: KnownSettingsTree, isYaml: boolean): ScriptResult {
+  const detectFormat = (content: WrittenFile): ValuesFormat => detectContentFormat(content, knownSettings)
+  const script = evaluateInstallCommands(text, { isYaml, detectFormat })
   if (!script.ok) return script
-  const { results, vclusterFiles } = script
-  if (results.length === 0)
-    return {
-      ok: true,
-      releases: vclusterFiles.map((file) =>
-        buildFileRelease(file, { text, linesBefore: 0 }, vclusterFiles.length > 1),
-      ),
-    }
-  // A guide often shows the same command with and without its values file.
-  const keysWithExternalFile = new Set(
-    results.filter(({ externalValuesFailure }) => externalValuesFailure).map(getReleaseKey),
-  )
-  const relevantResults = results.filter(
-    (result) =>
-      result.externalValuesFailure !== null ||
-      Object.keys(result.values).length > 0 ||
-      !keysWithExternalFile.has(getReleaseKey(result)),
-  )
-  // `externalValuesFailure` is set if all values of a command are in files outside the text.
-  const [first] = relevantResults
-  if (
-    first?.externalValuesFailure &&
-    relevantResults.every(({ externalValuesFailure }) => externalValuesFailure)
-  )
-    return first.externalValuesFailure
-  const usedFiles = new Set(results.flatMap(({ read: filesRead }) => filesRead))
-  const unusedFileNotes = vclusterFiles
-    .filter((file) => !usedFiles.has(file))
-    .slice(0, 5)
-    .map(noteUnusedFile)
+  const { installations, valuesContents } = script
+  if (installations.length === 0)
+    return { ok: true, releases: convertContentsToReleases(valuesContents, text) }
+
+  const allReleases = installations.map(({ release }) => release)
+  const releases = dropVariantsWithoutValues(allReleases)
+  const areAllValuesExternal = releases.every(hasOnlyExternalValues)
+  const firstFailure = releases[0]?.externalValuesFailure
+  if (areAllValuesExternal && firstFailure) return firstFailure
+
+  const unusedValuesNotes = listUnusedValuesNotes(valuesContents, allReleases)
   return {
     ok: true,
-    releases: relevantResults.map((result) => ({ ...result, notes: [...result.notes, ...unusedFileNotes] })),
+    releases: releases.map((release) => ({ ...release, notes: [...release.notes, ...unusedValuesNotes] })),
   }
 }
 
+function detectContentFormat({ text }: WrittenFile, knownSettings: KnownSettingsTree): ValuesFormat {
+  const parsed = readTemplatedValues(text)
+  return parsed.ok ? detectValuesFormat(parsed.values, knownSettings) : 'unrelated'
+}
+
+/** Makes a release of each values file in the script. If there are several, each gets a title of its own. */
+function convertContentsToReleases(
+  valuesContents: readonly WrittenFile[],
+  scriptText: string,
+): readonly FoundRelease[] {
+  return valuesContents.map((content) => {
+    const parsed = readTemplatedValues(content.text)
+    const release = createValuesRelease(
+      { text: scriptText, linesBefore: 0 },
+      parsed.ok ? parsed.values : {},
+      {
+        valuesText: parsed.text,
+        valuesOrigin: getWrittenFileOrigin({ ...content, text: parsed.text }),
+      },
+    )
+    if (valuesContents.length === 1) return release
+    return { ...release, title: content.name ?? t`block in line ${content.line + 1}` }
+  })
+}
+
+/** Checks whether all values of a command are in files outside the text. */
+function hasOnlyExternalValues(release: CommandRelease): boolean {
+  return release.externalValuesFailure !== null
+}
+
 /**
- * Returns the releases of the commands that a script really runs. A command that reuses the values of a
- * release replaces the earlier result and includes it.
+ * A guide often shows the same command with and without an external values file. This drops the command
+ * without any values.
+ */
+function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonly CommandRelease[] {
+  const keysWithExternalValues = new Set(releases.filter(hasOnlyExternalValues).map(formatReleaseKey))
+  return releases.filter((release) => {
+    const hasValues = hasOnlyExternalValues(release) || Object.keys(release.values).length > 0
+    return hasValues || !keysWithExternalValues.has(formatReleaseKey(release))
+  })
+}
+
+function listUnusedValuesNotes(
+  valuesContents: readonly WrittenFile[],
+  releases: readonly CommandRelease[],
+): readonly ImportNote[] {
+  const usedContents = new Set(releases.flatMap((release) => release.read))
+  const unusedContents = valuesContents.filter((content) => !usedContents.has(content))
+  return unusedContents
+    .slice(0, maxUnusedValuesNotes)
+    .map((content) =>
+      createNotIncludedNote(
+        t`The values in line ${content.line + 1} are not read, because no command in this text installs them.`,
+      ),
+    )
+}
+
+/**
+ * Returns the releases of the commands that a script really runs. A command that reuses the values of an
+ * earlier command replaces that command's release.
  */
 export function findCommandReleases(text: string, isYaml: boolean): readonly FoundRelease[] {
-  // Only the files that the commands name count, so every file is treated as not being for vCluster
-  // (`foreign`).
-  const script = readCommands(text, () => 'foreign', isYaml)
-  if (!script.ok) return []
+  // A file only counts if a command names it, so no file is recognised by its content.
+  const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
+  if (!script.ok || script.areCommandsOnlyQuoted) return []
+
   const lines = text.split('\n')
-  // A release that a later command replaces becomes null.
-  const releases: (FoundRelease | null)[] = []
-  const latestIndexByKey = new Map<string, number>()
-  for (const [index, result] of script.results.entries()) {
-    const command = script.commands[index]
-    // In a script, backticks in a message run nothing, and `#` starts a comment instead of being a prompt.
-    if (!command || script.isMentioned) continue
-    if (/^\s*#/.test(lines[command.line] ?? '')) continue
-    if (command.isPreview && !isPipedToKubectl(command, lines)) continue
-    const previousIndex = command.mode === 'reuse' ? latestIndexByKey.get(getReleaseKey(command)) : undefined
-    const previous = previousIndex === undefined ? null : releases[previousIndex]
-    if (previousIndex !== undefined) releases[previousIndex] = null
-    latestIndexByKey.set(getReleaseKey(command), releases.length)
-    releases.push(previous ? mergeWithPreviousRelease(previous, result) : result)
+  const releases = new Set<FoundRelease>()
+  const latestReleasesByKey = new Map<string, FoundRelease>()
+  for (const { command, release } of script.installations) {
+    if (!isReallyInstalling(command, lines)) continue
+    const releaseKey = formatReleaseKey(command)
+    const reusedRelease = command.mode === 'reuse' ? latestReleasesByKey.get(releaseKey) : undefined
+    if (reusedRelease) releases.delete(reusedRelease)
+    const latestRelease = reusedRelease ? includeReusedRelease(release, reusedRelease) : release
+    releases.add(latestRelease)
+    latestReleasesByKey.set(releaseKey, latestRelease)
   }
-  return releases.filter((release) => release !== null)
+  return [...releases]
 }
 
-const isPipedToKubectl = ({ lastLine }: FoundCommand, lines: readonly string[]): boolean =>
-  /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/.test(lines.slice(lastLine, lastLine + 2).join(' '))
+/**
+ * A command installs nothing if it is commented out, or if it is a preview whose output kubectl does not
+ * apply.
+ */
+function isReallyInstalling(command: FoundCommand, lines: readonly string[]): boolean {
+  if (commentLinePattern.test(lines[command.line] ?? '')) return false
+  if (!command.isPreview) return true
+  const nextLineIndex = command.lastLine + 1
+  const lastAndNextLine = lines.slice(command.lastLine, nextLineIndex + 1).join(' ')
+  return pipeToKubectlPattern.test(lastAndNextLine)
+}
 
-function mergeWithPreviousRelease(previous: FoundRelease, next: FoundRelease): FoundRelease {
-  if (!previous.unmergedInputs || !next.unmergedInputs) return next
-  const files = previous.unmergedInputs.layers.filter((layer) => 'file' in layer)
+/**
+ * Adds the notes and the external values files of an earlier command to a release. The values that the script
+ * spells out are already merged into the release's `values`.
+ */
+function includeReusedRelease(release: FoundRelease, reusedRelease: FoundRelease): FoundRelease {
+  if (!reusedRelease.unmergedInputs || !release.unmergedInputs) return release
+  const externalFileLayers = reusedRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
   return {
-    ...next,
-    notes: [...new Set([...previous.notes, ...next.notes])],
-    unmergedInputs: { ...next.unmergedInputs, layers: [...files, ...next.unmergedInputs.layers] },
+    ...release,
+    notes: [...new Set([...reusedRelease.notes, ...release.notes])],
+    unmergedInputs: {
+      ...release.unmergedInputs,
+      layers: [...externalFileLayers, ...release.unmergedInputs.layers],
+    },
   }
-}
-
-interface ScriptCommands {
-  readonly ok: true
-  readonly commands: readonly FoundCommand[]
-  /** The release that each of the commands installs. */
-  readonly results: readonly CommandRelease[]
-  /** The files with values for vCluster that the text writes. */
-  readonly vclusterFiles: readonly WrittenFile[]
-  /** Whether the commands are only quoted in sentences. */
-  readonly isMentioned?: boolean
-}
-
-function readCommands(
-  text: string,
-  detectFormat: (file: WrittenFile) => ReturnType<typeof detectValuesFormat>,
-  isYaml: boolean,
-): ScriptCommands | ImportFailure {
-  // 1. Find the files that the text writes. Their format is `present` if they have current vCluster values.
-  const getLineVariables = trackScriptVariables(text)
-  const files = findWrittenFiles(text, getLineVariables)
-  const document = { text, linesBefore: 0 }
-  const formats = new Map(files.map((file) => [file, detectFormat(file)]))
-  // Values of another chart may resemble those before 0.20.
-  const vclusterFiles = files.filter((file) => formats.get(file) === 'present' && !file.isEchoed)
-  const blocks = files.filter((file) => file.isBlock && !/^(?:foreign|empty)$/.test(formats.get(file) ?? ''))
-  const helpTextLines = collectLineNumbers(files.filter(({ isShown }) => isShown))
-  // 2. Find the commands. A preview (`helm template`) only counts if no command installs its release.
-  const cliVersion = findDownloadedCliVersion(text, getLineVariables)
-  const findInstallCommands = (part: string, hasComments: boolean): readonly FoundCommand[] =>
-    findShellCommands(part, getLineVariables, hasComments).flatMap((command) => {
-      const installation = helpTextLines.has(command.line) ? null : parseInstallCommand(command, cliVersion)
-      return installation ? [{ ...command, ...installation }] : []
-    })
-  const scriptCommands = findInstallCommands(text, isYaml || detectOtherLanguage(text) !== null)
-  const isGuide = scriptCommands.length === 0 && (!isYaml || files.some(({ isBlock }) => isBlock))
-  // A guide with values may also just mention a command.
-  const allCommands = isGuide
-    ? findInstallCommands(extractInlineCode(text), true).filter(
-        (command) => vclusterFiles.length === 0 || command.files.length > 0,
-      )
-    : scriptCommands
-  const installedKeys = new Set(allCommands.filter((command) => !command.isPreview).map(getReleaseKey))
-  const commands = allCommands.filter(
-    (command) => !command.isPreview || !installedKeys.has(getReleaseKey(command)),
-  )
-  if (commands.length === 0) return { ok: true, commands, results: [], vclusterFiles }
-  if (commands.length > maxCommands)
-    return createImportFailure(
-      'unreadable',
-      t`This text has more than ${maxCommands} commands that install vCluster.`,
-    )
-  // 3. Work out the values of each command, in order.
-  const context = {
-    document,
-    files,
-    blocks: vclusterFiles.some(({ isBlock }) => isBlock)
-      ? vclusterFiles.filter(({ isBlock }) => isBlock)
-      : blocks,
-    edits: findFileEdits(text, getLineVariables),
-    isYaml,
-  }
-  const results: CommandRelease[] = []
-  const valuesByRelease = new Map<string, JsonObject>()
-  for (const command of commands) {
-    const result = buildCommandRelease(command, context, valuesByRelease.get(getReleaseKey(command)))
-    if (!result.ok) return result
-    valuesByRelease.set(getReleaseKey(command), result.values)
-    results.push({ ...result, ...(command.mode !== 'install' && { revision: results.length + 1 }) })
-  }
-  return { ok: true, commands, results, vclusterFiles, isMentioned: isGuide }
-}
-
-/** Limits the work, because each command is compared with all files. No real script has this many. */
-const maxCommands = 1000
-
-const getReleaseKey = ({ release }: Pick<FoundCommand, 'release'>): string =>
-  `${release.namespace ?? ''}/${release.name ?? ''}`
-
-function detectFileFormat(
-  { text }: WrittenFile,
-  tree: KnownSettingsTree,
-): ReturnType<typeof detectValuesFormat> {
-  const parsed = readTemplatedValues(text)
-  return parsed.ok ? detectValuesFormat(parsed.values, tree) : 'foreign'
-}
-
-/**
- * Returns the numbers of the lines that the files cover. Each text ends with a line break, hence one item
- * less.
- */
-const collectLineNumbers = (files: readonly WrittenFile[]): ReadonlySet<number> =>
-  new Set(
-    files.flatMap(({ text, line }) =>
-      text
-        .split('\n')
-        .slice(1)
-        .map((_, index) => line + index),
-    ),
-  )
-
-/**
- * Returns the version of the vcluster CLI that a script downloads, or null if there is none or more than one.
- */
-function findDownloadedCliVersion(
-  text: string,
-  getLineVariables: (line: number) => ShellVariableLookup,
-): string | null {
-  const versions = text.split('\n').flatMap((line, index) => {
-    const versionText = /loft-sh\/vcluster\/releases\/download\/([^/\n]+)\//.exec(line)?.[1]
-    return versionText === undefined ? [] : [expandShellVariables(versionText, getLineVariables(index))]
-  })
-  const [first = ''] = versions
-  return /^v\d/.test(first) && versions.every((version) => version === first) ? first.slice(1) : null
-}
-
-const noteUnusedFile = ({ line }: WrittenFile): ImportNote =>
-  createNotIncludedNote(
-    t`The values in line ${line + 1} are not read, because no command in this text installs them.`,
-  )
-
-function buildFileRelease(file: WrittenFile, document: SourceDocument, needsOwnTitle: boolean): FoundRelease {
-  const parsed = readTemplatedValues(file.text)
-  const release = createValuesRelease(document, parsed.ok ? parsed.values : {}, {
-    valuesText: parsed.text,
-    valuesOrigin: getWrittenFileOrigin({ ...file, text: parsed.text }),
-  })
-  return needsOwnTitle ? { ...release, title: file.name ?? t`block in line ${file.line + 1}` } : release
 }

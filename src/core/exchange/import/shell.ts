@@ -1,10 +1,10 @@
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import { convertToShellLines } from './command-lines.ts'
 import { parseCommandPrefix, type CommandPrefix } from './command-start.ts'
+import { findPrintedSource, resolveInputName } from './shell-input.ts'
 import {
   expandShellArguments,
-  createShellPlaceholder,
-  unquoteShellWord,
+  type RawWords,
   type ShellVariableLookup,
   readShellWords,
 } from './shell-words.ts'
@@ -12,130 +12,199 @@ import {
 // Finds the `helm` and `vcluster` commands in any text, such as a script, Makefile, pipeline or guide, and
 // splits them into words.
 
-/** A simple command of a shell script. */
+/** A simple command of a shell script. Its lines count from 0. */
 export interface ShellCommand {
+  /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
   /** The file or variable that standard input comes from; null if the text does not name one. */
   readonly input: string | null
-  /** From 0, like all lines here. */
   readonly line: number
-  /** The line in which it ends. */
   readonly lastLine: number
-  /** A line of options that is read as part of it, although the backslash before it is missing. */
+  /**
+   * If a line lacks its final backslash but options follow, they are read anyway. This is the first such line
+   * of options.
+   */
   readonly joinedLine: number | null
 }
 
-/**
- * Matches the program by its `name` (`vcluster-linux-amd64`) or as a `variable` (`$(HELM)`). The groups
- * `quote` and `end` capture a closing quote after either.
- */
-const programPattern =
-  /(?:(?<![\w-])|(?<=\s-|microk8s\.))(?<name>helm|vcluster)(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?(?:\.exe|:[\w.]+)?(?<quote>["']?)(?=[ \t])|\$[{(]?(?:\w{0,40}_)?(?<variable>HELM|helm|VCLUSTER|vcluster)\w{0,40}[)}]?(?<end>["']?)(?=[ \t])/g
-
-/** A prefix of a program name: its folder, `microk8s.`, or the `@`, `+` and `-` of a Makefile recipe. */
-const programPrefix =
-  /(?<![^\s"'`;&|(])(?:(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]|microk8s\.|[@+-]+)$/
-
-/** More than any real command has before its program. */
-const maxPrefixLength = 300
-
-/**
- * Returns all `helm` and `vcluster` commands of a text, with known variables filled in.
- * @param hasComments whether a line that starts with `#` is always a comment; otherwise `#` counts as root's
- *   prompt if all commands have it
- */
-export function findShellCommands(
-  source: string,
-  getLineVariables: (line: number) => ShellVariableLookup,
-  hasComments: boolean,
-): readonly ShellCommand[] {
-  const text = convertToShellLines(source)
-  const { lineStarts } = indexTextPositions(text)
-  const hasConditions = /(?:;|^)[ \t]*(?:then|do)\b/m.test(text)
-  const commands: (ShellCommand & Pick<CommandPrefix, 'hasHash'>)[] = []
-  let consumedOffset = 0
-  for (const { index, 0: programText, groups = {} } of text.matchAll(programPattern)) {
-    const line = findLineIndex(lineStarts, index)
-    const lineStart = lineStarts[line] ?? 0
-    if (index < consumedOffset || index - lineStart > maxPrefixLength) continue
-    // 1. Check that the text before the program really runs it.
-    const textBefore = text.slice(lineStart, index).replace(programPrefix, '')
-    const prefix = parseCommandPrefix(
-      groups['quote'] || groups['end'] ? textBefore.replace(/["']$/, '') : textBefore,
-      hasConditions,
-    )
-    if (!prefix) continue
-    // 2. Read the arguments, from the text or from the string that contains the command.
-    const argumentsStart = index + programText.length
-    const enclosingString =
-      prefix.quote === null ? null : readRestOfString(text, argumentsStart, prefix.quote)
-    const { words, stdinWord, end, missingBackslashOffset } =
-      enclosingString === null ? readShellWords(text, argumentsStart) : readShellWords(enclosingString, 0)
-    consumedOffset = enclosingString === null ? end : argumentsStart + end
-    const variables = getLineVariables(line)
-    // 3. Find the command that is piped into it, which can also end the line before.
-    const previousLine = text.slice(
-      Math.max(lineStarts[line - 1] ?? lineStart, lineStart - maxPrefixLength),
-      lineStart,
-    )
-    const piped = prefix.piped ?? /^([^|]*)\|[ \t]*\\?\n$/.exec(previousLine)?.[1] ?? null
-    commands.push({
-      words: [
-        groups['name'] ?? groups['variable']?.toLowerCase() ?? '',
-        ...words.flatMap((word) =>
-          // `<(cat a.yaml)` stands for the file that it prints. `-` is standard input.
-          word.startsWith('<(')
-            ? [findPrintedSource(word.slice(2, -1), variables) ?? '-']
-            : expandShellArguments(word, variables),
-        ),
-      ],
-      input:
-        stdinWord === null
-          ? piped && findPrintedSource(piped, variables)
-          : resolveInputName(stdinWord, variables),
-      line,
-      lastLine: findLineIndex(lineStarts, consumedOffset),
-      joinedLine:
-        missingBackslashOffset === null || enclosingString !== null
-          ? null
-          : findLineIndex(lineStarts, missingBackslashOffset),
-      hasHash: prefix.hasHash,
-    })
-  }
-  const isPrompt = !hasComments && commands.every(({ hasHash }) => hasHash)
-  return commands.filter(({ hasHash }) => isPrompt || !hasHash)
+/** The text in the syntax of a shell. It has the same line numbers as the original text. */
+interface ShellText {
+  readonly text: string
+  readonly lineStarts: ReturnType<typeof indexTextPositions>['lineStarts']
+  /** Without a `then` or `do` anywhere, an `if` before a program is taken for the start of a sentence. */
+  readonly hasShellConditions: boolean
 }
 
-/** More than any real command in a string. */
+/** A place where the text runs `helm` or `vcluster`. */
+interface ProgramCall {
+  readonly programName: string
+  readonly lineIndex: number
+  readonly argumentsOffset: number
+  /** What the text before the program says about the command. */
+  readonly prefix: CommandPrefix
+}
+
+/** Matches `helm`, `helm3`, `helm.exe`, `vcluster-linux-amd64` and the image `helm:3.17`. */
+const programNameSource = [
+  /(?:(?<![\w-])|(?<=\s-|microk8s\.))/.source, // The start of a word, the `-` of a Makefile recipe, or `microk8s.`.
+  /(?<name>helm|vcluster)/.source,
+  /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/.source, // A major version, or the rest of a download's name.
+  /(?:\.exe|:[\w.]+)?/.source, // An extension or image tag.
+].join('')
+/** Matches a variable that is named after the program: `$HELM`, `$(HELM)` or `${MY_VCLUSTER_BIN}`. */
+const programVariableSource =
+  /\$[{(]?(?:\w{0,40}_)?(?<nameInVariable>HELM|helm|VCLUSTER|vcluster)\w{0,40}[)}]?/.source
+/** Matches either form of the program, if a space follows. */
+const programPattern = new RegExp(
+  String.raw`(?:${programNameSource}|${programVariableSource})(?<closingQuote>["']?)(?=[ \t])`,
+  'g',
+)
+
+/** Matches `/usr/bin/`, `C:\tools\` and `$(BIN)/`. */
+const folderSource = /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/.source
+const wordStartSource = /(?<![^\s"'`;&|(])/.source
+/**
+ * Matches what is attached to the front of a program's name: its folder, `microk8s.`, or the `@`, `+` and `-`
+ * of a Makefile recipe.
+ */
+const attachedTextPattern = new RegExp(String.raw`${wordStartSource}(?:${folderSource}|microk8s\.|[@+-]+)$`)
+
+const trailingQuotePattern = /["']$/
+/** Matches a `then` or `do` that starts a statement. */
+const conditionKeywordPattern = /(?:;|^)[ \t]*(?:then|do)\b/m
+/** Matches a line that ends with its only pipe: `cat a.yaml |` or `cat a.yaml | \`. */
+const trailingPipePattern = /^(?<pipedInCommand>[^|]*)\|[ \t]*\\?\n$/
+
+/** No real command has this many characters before its program. */
+const maxPrefixLength = 300
+/** No real command within a string is this long. */
 const maxStringLength = 4000
 
-/** Reads the rest of a string of another language, such as `sh 'helm …'`, and unescapes its quotes. */
-function readRestOfString(text: string, offset: number, quote: string): string {
-  const rest = new RegExp(String.raw`^(?:\\.|[^${quote}\\])*`, 's').exec(
-    text.slice(offset, offset + maxStringLength),
-  )
-  return (rest?.[0] ?? '').replaceAll(`\\${quote}`, quote)
+const standardInputName = '-'
+
+/**
+ * Returns all `helm` and `vcluster` commands of a text, with known variables filled in. Commands after a
+ * leading `#` are comments. But if all commands have one, it is read as the prompt of root, unless
+ * `isHashAlwaysComment` is set.
+ */
+export function findShellCommands(
+  originalText: string,
+  getLineVariables: (lineIndex: number) => ShellVariableLookup,
+  { isHashAlwaysComment }: { readonly isHashAlwaysComment: boolean },
+): readonly ShellCommand[] {
+  const shellText = createShellText(originalText)
+  const allCommands: ShellCommand[] = []
+  const commandsWithoutHash: ShellCommand[] = []
+  let previousCommandEnd = 0
+  for (const programMatch of shellText.text.matchAll(programPattern)) {
+    const isArgumentOfPreviousCommand = programMatch.index < previousCommandEnd
+    if (isArgumentOfPreviousCommand) continue
+    const call = parseProgramCall(shellText, programMatch)
+    if (!call) continue
+    const rawArguments = readArguments(shellText.text, call)
+    previousCommandEnd = rawArguments.end
+    const command = buildCommand(shellText, call, rawArguments, getLineVariables(call.lineIndex))
+    allCommands.push(command)
+    if (!call.prefix.hasHash) commandsWithoutHash.push(command)
+  }
+  const isHashRootPrompt = !isHashAlwaysComment && commandsWithoutHash.length === 0
+  return isHashRootPrompt ? allCommands : commandsWithoutHash
+}
+
+function createShellText(originalText: string): ShellText {
+  const text = convertToShellLines(originalText)
+  return {
+    text,
+    lineStarts: indexTextPositions(text).lineStarts,
+    hasShellConditions: conditionKeywordPattern.test(text),
+  }
+}
+
+/** Returns null if the text before the program does not run it, as in `echo "Run helm install"`. */
+function parseProgramCall(
+  { text, lineStarts, hasShellConditions }: ShellText,
+  programMatch: RegExpExecArray,
+): ProgramCall | null {
+  const programOffset = programMatch.index
+  const lineIndex = findLineIndex(lineStarts, programOffset)
+  const lineStart = lineStarts[lineIndex] ?? 0
+  if (programOffset - lineStart > maxPrefixLength) return null
+
+  const { name, nameInVariable, closingQuote } = programMatch.groups ?? {}
+  let textBeforeProgram = text.slice(lineStart, programOffset).replace(attachedTextPattern, '')
+  // In `"$HELM" install`, the opening quote belongs to the program.
+  if (closingQuote) textBeforeProgram = textBeforeProgram.replace(trailingQuotePattern, '')
+  const prefix = parseCommandPrefix(textBeforeProgram, hasShellConditions)
+  if (!prefix) return null
+
+  const programName = name ?? nameInVariable?.toLowerCase() ?? ''
+  return { programName, lineIndex, argumentsOffset: programOffset + programMatch[0].length, prefix }
 }
 
 /**
- * Returns the name of the file that a word stands for. A variable with several lines is itself the file, so
- * it keeps its name, `${NAME}`.
+ * Reads the arguments of a call. The offsets in the result refer to `text`, also for a command within a
+ * string, as in `sh 'helm …'`.
  */
-function resolveInputName(word: string, variables: ShellVariableLookup): string {
-  const name = unquoteShellWord(word, variables)
-  return name.includes('\n') ? unquoteShellWord(word, () => undefined) : name
+function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): RawWords {
+  if (prefix.quote === null) return readShellWords(text, argumentsOffset)
+  const argumentsInString = readShellWords(readRestOfString(text, argumentsOffset, prefix.quote), 0)
+  return { ...argumentsInString, end: argumentsOffset + argumentsInString.end, missingBackslashOffset: null }
 }
 
-/** Returns the file or variable that a command prints, or null if the printed text is part of the command. */
-function findPrintedSource(command: string, variables: ShellVariableLookup): string | null {
-  if (command.includes('<<')) return null
-  const { words, stdinWord } = readShellWords(command, 0)
-  // Drop list dashes and prompts.
-  const [first = '', ...rest] = words.filter((word) => !/^[-$>]$/.test(word))
-  const last = rest.at(-1) ?? ''
-  if (/^@?(?:echo|printf)$/.test(first))
-    // Only a variable, as in `echo "$VALUES"`, names a source.
-    return /^"?\$\{?\w+\}?"?$/.test(last) ? resolveInputName(last, variables) : null
-  const file = stdinWord ?? (first === 'cat' && rest.length === 1 ? last : null)
-  return file === null ? createShellPlaceholder(command) : unquoteShellWord(file, variables)
+/** Returns the text from an offset up to the closing quote, with its escaped quotes unescaped. */
+function readRestOfString(text: string, offset: number, quote: string): string {
+  const stringContentPattern = new RegExp(String.raw`^(?:\\.|[^${quote}\\])*`, 's')
+  const content = stringContentPattern.exec(text.slice(offset, offset + maxStringLength))?.[0] ?? ''
+  return content.replaceAll(`\\${quote}`, quote)
+}
+
+function buildCommand(
+  shellText: ShellText,
+  call: ProgramCall,
+  rawArguments: RawWords,
+  findVariable: ShellVariableLookup,
+): ShellCommand {
+  const { words, stdinWord, end, missingBackslashOffset } = rawArguments
+  const { lineStarts } = shellText
+  return {
+    words: [call.programName, ...words.flatMap((word) => expandArgument(word, findVariable))],
+    input:
+      stdinWord === null
+        ? findPipedSource(shellText, call, findVariable)
+        : resolveInputName(stdinWord, findVariable),
+    line: call.lineIndex,
+    lastLine: findLineIndex(lineStarts, end),
+    joinedLine: missingBackslashOffset === null ? null : findLineIndex(lineStarts, missingBackslashOffset),
+  }
+}
+
+/** Expands the variables of a word. `<(cat a.yaml)` becomes the name of the file that it prints. */
+function expandArgument(word: string, findVariable: ShellVariableLookup): readonly string[] {
+  const isProcessSubstitution = word.startsWith('<(')
+  if (!isProcessSubstitution) return expandShellArguments(word, findVariable)
+  const innerCommand = word.slice('<('.length, -')'.length)
+  return [findPrintedSource(innerCommand, findVariable) ?? standardInputName]
+}
+
+/**
+ * Returns the file or variable that is piped into a call, from the same line or from the end of the line
+ * before.
+ */
+function findPipedSource(
+  shellText: ShellText,
+  { prefix, lineIndex }: ProgramCall,
+  findVariable: ShellVariableLookup,
+): string | null {
+  const pipedInCommand = prefix.piped ?? findPipeInPreviousLine(shellText, lineIndex)
+  if (pipedInCommand === null) return null
+  if (pipedInCommand === '') return ''
+  return findPrintedSource(pipedInCommand, findVariable)
+}
+
+/** Returns the command before the `|` that ends the previous line, or null if there is none. */
+function findPipeInPreviousLine({ text, lineStarts }: ShellText, lineIndex: number): string | null {
+  const lineStart = lineStarts[lineIndex] ?? 0
+  const previousLineStart = lineStarts[lineIndex - 1] ?? lineStart
+  const previousLine = text.slice(Math.max(previousLineStart, lineStart - maxPrefixLength), lineStart)
+  return trailingPipePattern.exec(previousLine)?.groups?.['pipedInCommand'] ?? null
 }

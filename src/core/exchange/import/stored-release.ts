@@ -14,31 +14,39 @@ import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from 
 // Reads a release from the objects that an installation leaves in the host cluster: vCluster's config Secret
 // and Helm's release Secret. A reader returns null for other objects.
 
+/** Matches the start of `team-a:/Secret:…` and of `argo_team-a:/Secret:…`. */
+const argoTrackingIdPattern = /^(?:(?<namespace>[^_:]+)_)?(?<name>[^_:]+):/
+/** Matches `vcluster-0.30.1`. Quotes around it are ignored. */
+const chartLabelPattern = /^"?(?<name>.*?)-(?<version>\d+\.\d+\.\d+.*?)"?$/
+
 /**
  * Reads the Secret `vc-config-<release>` of charts since 0.20. Its `config.yaml` contains all values that the
  * chart was rendered with, including defaults.
  */
-export const configSecretReader: ReleaseReader = (placedObject) => {
-  const { object } = placedObject
-  const secret = readNonEmptyText(object, ['metadata', 'name'])
-  if (object['kind'] !== 'Secret' || !secret?.startsWith('vc-config-')) return null
-  const config = readDecodedDataKey(object, 'config.yaml')
-  if (config === null)
-    return createUnreadableObjectFailure(placedObject, t`Secret ${secret} has no readable config.yaml.`)
-  const parsed = readValues(config)
+export const configSecretReader: ReleaseReader = (objectInDocument) => {
+  const { object } = objectInDocument
+  const secretName = readNonEmptyText(object, ['metadata', 'name'])
+  if (object['kind'] !== 'Secret' || !secretName?.startsWith('vc-config-')) return null
+  const configText = readDecodedDataKey(object, 'config.yaml')
+  if (configText === null)
+    return createUnreadableObjectFailure(
+      objectInDocument,
+      t`Secret ${secretName} has no readable config.yaml.`,
+    )
+  const parsed = readValues(configText)
   if (!parsed.ok)
     return createUnreadableObjectFailure(
-      placedObject,
-      t`The config.yaml in Secret ${secret}: ${getYamlErrorReason(parsed)}`,
+      objectInDocument,
+      t`The config.yaml in Secret ${secretName}: ${getYamlErrorReason(parsed)}`,
     )
-  return buildRelease(placedObject, {
+  return buildRelease(objectInDocument, {
     layers: { mainValuesSource: { decodedValues: parsed.values } },
     kind: 'config-secret',
-    title: t`Config Secret ${secret}`,
+    title: t`Config Secret ${secretName}`,
     includesChartDefaults: true,
-    chart: { ...readChartLabel(object), versionSource: t`the chart label of Secret ${secret}` },
+    chart: { ...readChartLabel(object), versionSource: t`the chart label of Secret ${secretName}` },
     release: toNameAndNamespace(
-      secret.slice('vc-config-'.length),
+      secretName.slice('vc-config-'.length),
       readNonEmptyText(object, ['metadata', 'namespace']),
     ),
     ...detectInstaller(object),
@@ -59,8 +67,9 @@ function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
       installer: { tool: 'flux', ...toNameAndNamespace(readFluxLabel('name'), readFluxLabel('namespace')) },
     }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
-  const [, namespace = 'argocd', name = null] = /^(?:([^_:]+)_)?([^_:]+):/.exec(trackingId ?? '') ?? []
-  return name === null ? {} : { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
+  const { namespace = 'argocd', name } = argoTrackingIdPattern.exec(trackingId ?? '')?.groups ?? {}
+  if (name === undefined) return {}
+  return { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
 }
 
 /**
@@ -74,55 +83,58 @@ function readChartLabel(object: JsonObject): {
   const label =
     readNonEmptyText(object, ['metadata', 'labels', 'chart']) ??
     readNonEmptyText(object, ['metadata', 'labels', 'helm.sh/chart'])
-  // Splits `vcluster-0.30.1`.
-  const match = /^"?(.*?)-(\d+\.\d+\.\d+.*?)"?$/.exec(label ?? '')
-  return { name: match?.[1] ?? null, version: match?.[2]?.replaceAll('_', '+') ?? null }
+  const { name, version } = chartLabelPattern.exec(label ?? '')?.groups ?? {}
+  return { name: name ?? null, version: version?.replaceAll('_', '+') ?? null }
 }
 
 /** A release contains the whole chart; vCluster's takes about 1 MiB. */
 const maxUnpackedBytes = 8 * 1024 * 1024
+/** The data is unpacked in small chunks, so that the size limit stops it before it fills the memory. */
 const chunkBytes = 1024
 
 /** Decodes base64 and gunzips the result; null if the text is not valid or unpacks to more than 8 MiB. */
 export function gunzipText(encoded: string): string | null {
   const bytes = decodeBase64Bytes(encoded.replaceAll(/\s/g, '')) ?? new Uint8Array()
   const chunks: Uint8Array[] = []
-  let size = 0
+  let unpackedBytes = 0
   const stream = new Gunzip((chunk) => {
-    size += chunk.length
-    if (size > maxUnpackedBytes) throw new RangeError('too long')
+    unpackedBytes += chunk.length
+    if (unpackedBytes > maxUnpackedBytes) throw new RangeError('too long')
     chunks.push(chunk)
   })
   try {
-    for (let offset = 0; offset < bytes.length; offset += chunkBytes)
-      stream.push(bytes.subarray(offset, offset + chunkBytes), offset + chunkBytes >= bytes.length)
+    for (let offset = 0; offset < bytes.length; offset += chunkBytes) {
+      const chunkEnd = offset + chunkBytes
+      const isLastChunk = chunkEnd >= bytes.length
+      stream.push(bytes.subarray(offset, chunkEnd), isLastChunk)
+    }
   } catch {
     // fflate throws for damaged data, and the size limit above throws as well.
     return null
   }
-  return size === 0 ? null : decodeUtf8(concatBytes(...chunks))
+  return unpackedBytes === 0 ? null : decodeUtf8(concatBytes(...chunks))
 }
 
 /**
  * Reads the Secret or ConfigMap in which Helm 3 stores a release, with the user's values as given. The data
  * is gzip in base64, and in a Secret base64 again. Source: helm.sh/helm/v3, pkg/storage/driver.
  */
-export const helmReleaseSecretReader: ReleaseReader = (placedObject) => {
-  const { object } = placedObject
+export const helmReleaseSecretReader: ReleaseReader = (objectInDocument) => {
+  const { object } = objectInDocument
   const name = readNonEmptyText(object, ['metadata', 'name'])
   if (!name?.startsWith('sh.helm.release.v1.')) return null
-  const stored = readNonEmptyText(object, ['data', 'release']) ?? ''
-  const record = parseRelease(
-    object['kind'] === 'Secret' ? decodeBase64(stored.replaceAll(/\s/g, '')) : stored,
+  const releaseData = readNonEmptyText(object, ['data', 'release']) ?? ''
+  const storedRelease = unpackStoredRelease(
+    object['kind'] === 'Secret' ? decodeBase64(releaseData.replaceAll(/\s/g, '')) : releaseData,
   )
-  const config = isObject(record) ? (record['config'] ?? null) : null
-  if (!isObject(record) || countNodes(config, inputLimits.depth) > inputLimits.expandedValues)
-    return createUnreadableObjectFailure(placedObject, t`The release in ${name} cannot be read.`)
-  const releaseName = readNonEmptyText(record, ['name']) ?? ''
-  const revision = getAtPath(record, ['version'])
-  return buildRelease(placedObject, {
-    ...describeHelmRecord(record),
-    layers: { mainValuesSource: { decodedValues: isObject(config) ? config : {} } },
+  const userValues = isObject(storedRelease) ? (storedRelease['config'] ?? null) : null
+  if (!isObject(storedRelease) || countNodes(userValues, inputLimits.depth) > inputLimits.expandedValues)
+    return createUnreadableObjectFailure(objectInDocument, t`The release in ${name} cannot be read.`)
+  const releaseName = readNonEmptyText(storedRelease, ['name']) ?? ''
+  const revision = getAtPath(storedRelease, ['version'])
+  return buildRelease(objectInDocument, {
+    ...describeHelmRecord(storedRelease),
+    layers: { mainValuesSource: { decodedValues: isObject(userValues) ? userValues : {} } },
     kind: 'helm-release',
     title:
       typeof revision === 'number'
@@ -133,7 +145,7 @@ export const helmReleaseSecretReader: ReleaseReader = (placedObject) => {
   })
 }
 
-function parseRelease(encoded: string | null): Json {
+function unpackStoredRelease(encoded: string | null): Json {
   const json = encoded === null ? null : gunzipText(encoded)
   return json === null ? null : (parseJson(json) ?? null)
 }

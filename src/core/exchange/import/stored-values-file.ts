@@ -4,34 +4,38 @@ import { readNonEmptyText } from './found-release.ts'
 import { readDecodedDataKey } from './references.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
-/** Reads a values file that is stored in a ConfigMap or Secret. Returns null for other objects. */
-export const storedValuesFileReader: ReleaseReader = (placedObject) => {
-  const { object } = placedObject
-  const kind = object['kind']
-  if (kind !== 'ConfigMap' && kind !== 'Secret') return null
+// Imports a values file that is stored in a ConfigMap or Secret, under a key such as `values.yaml`.
+
+/** Returns null unless the object is a ConfigMap or Secret with a values file. */
+export const storedValuesFileReader: ReleaseReader = (objectInDocument) => {
+  const { object } = objectInDocument
+  const objectKind = object['kind']
+  if (objectKind !== 'ConfigMap' && objectKind !== 'Secret') return null
   const valuesFile = findValuesFile(object)
   if (!valuesFile) return null
   const { dataField, fileName } = valuesFile
-  const description = {
+  const commonFields = {
+    // The import has no kind of its own for these objects, so they get the general one.
     kind: 'helm-chart',
-    title: `${kind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
+    title: `${objectKind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
     chart: { name: null, version: null, versionSource: '' },
     release: {},
     notes: [],
   } as const
 
-  const isBase64 = kind === 'Secret' && dataField === 'data'
+  const isBase64 = objectKind === 'Secret' && dataField === 'data'
   if (!isBase64)
-    return buildRelease(placedObject, {
-      ...description,
+    return buildRelease(objectInDocument, {
+      ...commonFields,
       layers: { mainValuesSource: { path: [dataField, fileName] } },
     })
 
+  // The values have no path in the text, so the Secret is recorded as the object that they come from.
   const decodedText = readDecodedDataKey(object, fileName) ?? ''
   const parsed = readValues(decodedText)
   if (!parsed.ok || Object.keys(parsed.values).length === 0) return null
-  return buildRelease(placedObject, {
-    ...description,
+  return buildRelease(objectInDocument, {
+    ...commonFields,
     layers: { mainValuesSource: { decodedValues: parsed.values } },
     valuesSourceObjects: [object],
   })

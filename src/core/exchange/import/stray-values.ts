@@ -5,65 +5,89 @@ import { type ImportNote, createNotIncludedNote } from './result.ts'
 
 // Detects vCluster values in places where the installer does not read them, so that we can tell the user.
 
-/** Top-level settings that only vCluster has. */
-const vclusterSettingKey =
+/** A map in an installer's object, with the values-related fields that the installer reads in it. */
+export interface MapWithValidFields {
+  readonly mapPath: Path
+  readonly validFields: readonly string[]
+}
+
+/** Matches the top-level settings that only vCluster has. */
+const vclusterSettingPattern =
   /^(?:controlPlane|sync|exportKubeConfig|privateNodes|telemetry|policies|networking|experimental|integrations|syncer)$/
-/** Fields for values in some tool, also with a typo. */
-const valuesFieldName =
-  /^(?:helm)?values?(?:object|content|inline|from|files?)?$|^(?:parameters|helm|helmRelease)$/i
+/**
+ * Matches the names that installers have for their values field, and near misses: `values`, `value`,
+ * `helmValues`, `valuesObject`, `valueFiles`.
+ */
+const valuesFieldPattern = /^(?:helm)?values?(?:object|content|inline|from|files?)?$/i
+/** Matches the fields in which some installers nest values or parameters. */
+const valuesContainerPattern = /^(?:parameters|helm|helmRelease)$/i
+
+/** Matches a sign of vCluster in a YAML text. */
+const vclusterInTextPattern = new RegExp(
+  [
+    /^[ \t]*(?:controlPlane|exportKubeConfig|toHost|fromHost|backingStore):/.source, // A typical setting.
+    /^[ \t]*(?:chart|name): ["']?vcluster["']?$/.source, // The name of the chart.
+    /charts\.loft\.sh/.source, // The repository of the chart.
+  ].join('|'),
+  'm',
+)
+
+const typicalSettingPaths: readonly Path[] = [
+  ['controlPlane', 'backingStore'],
+  ['controlPlane', 'distro'],
+  ['controlPlane', 'statefulSet'],
+  ['controlPlane', 'coredns'],
+  ['controlPlane', 'proxy'],
+  ['sync', 'toHost'],
+  ['sync', 'fromHost'],
+  ['exportKubeConfig'],
+]
+
+/** No real file nests settings more deeply. */
+const maxSearchDepth = 12
 
 /**
- * Returns notes about values that a tool ignores, because they are indented wrongly or have the field name of
- * another tool.
- * @param maps the paths of the maps to look in, each with the fields that the tool reads there
+ * Returns notes about values that an installer ignores, because they are indented wrongly or have the field
+ * name of another installer.
  * @param correctPath where the values belong
  */
 export function noteStrayValues(
   object: JsonObject,
-  maps: readonly (readonly [at: Path, known: readonly string[]])[],
+  mapsToCheck: readonly MapWithValidFields[],
   correctPath: Path,
 ): readonly ImportNote[] {
   const message = t`This field has no effect here, so it is not read. Values belong in ${formatPath(correctPath)}.`
-  return maps.flatMap(([mapPath, expectedFields]) =>
-    Object.entries(read.object(object, mapPath))
-      .filter(
-        ([key, value]) =>
-          value !== null &&
-          !expectedFields.includes(key) &&
-          (vclusterSettingKey.test(key) || valuesFieldName.test(key)),
-      )
-      .map(([key]) => createNotIncludedNote(message, [...mapPath, key])),
+  const notes: ImportNote[] = []
+  for (const { mapPath, validFields } of mapsToCheck) {
+    for (const [field, content] of Object.entries(read.object(object, mapPath))) {
+      const isMisplaced = content !== null && !validFields.includes(field) && isMeantForValues(field)
+      if (isMisplaced) notes.push(createNotIncludedNote(message, [...mapPath, field]))
+    }
+  }
+  return notes
+}
+
+function isMeantForValues(field: string): boolean {
+  return (
+    vclusterSettingPattern.test(field) || valuesFieldPattern.test(field) || valuesContainerPattern.test(field)
   )
 }
 
-/** Deeper than in any real file. */
-const maxLevels = 12
-
-/** Matches a typical setting, the chart's name or its repository in a YAML text. */
-const settingsInText =
-  /^[ \t]*(?:controlPlane|exportKubeConfig|toHost|fromHost|backingStore):|^[ \t]*(?:chart|name): ["']?vcluster["']?$|charts\.loft\.sh/m
-
 /**
- * Finds the first place below the top level of a document that contains settings of vCluster, as a map or as
+ * Finds the first path below the top level of a document that contains settings of vCluster, as a map or as
  * text. Returns null if there is none.
  */
-export function findNestedSettingsPath(value: Json, mapPath: Path = []): Path | null {
-  if (typeof value === 'string') return value.includes('\n') && settingsInText.test(value) ? mapPath : null
-  if (typeof value !== 'object' || value === null || mapPath.length > maxLevels) return null
-  const typicalSettings = [
-    ['controlPlane', 'backingStore'],
-    ['controlPlane', 'distro'],
-    ['controlPlane', 'statefulSet'],
-    ['controlPlane', 'coredns'],
-    ['controlPlane', 'proxy'],
-    ['sync', 'toHost'],
-    ['sync', 'fromHost'],
-    ['exportKubeConfig'],
-  ]
-  if (mapPath.length > 0 && typicalSettings.some((path) => getAtPath(value, path) !== undefined))
-    return mapPath
-  for (const [key, item] of Object.entries(value)) {
-    const nestedPath = findNestedSettingsPath(item, [...mapPath, key])
+export function findNestedSettingsPath(value: Json, path: Path = []): Path | null {
+  if (typeof value === 'string') {
+    const isYamlWithSettings = value.includes('\n') && vclusterInTextPattern.test(value)
+    return isYamlWithSettings ? path : null
+  }
+  if (typeof value !== 'object' || value === null || path.length > maxSearchDepth) return null
+  const isNested = path.length > 0
+  if (isNested && typicalSettingPaths.some((settingPath) => getAtPath(value, settingPath) !== undefined))
+    return path
+  for (const [key, child] of Object.entries(value)) {
+    const nestedPath = findNestedSettingsPath(child, [...path, key])
     if (nestedPath) return nestedPath
   }
   return null

@@ -4,63 +4,89 @@ import { splitLinesCached, type TextOrigin } from './embedded-text.ts'
 import { type ImportNote, createCautionNote, createMissingValuesNote } from './result.ts'
 import { quoteTemplates } from './templates.ts'
 
-// Values can be a template of another tool (Go templates, Jinja, Terraform, ERB). We read them with the
-// template's own lines, called actions, commented out. This file tells the user which actions were ignored.
+// Values can be a template of another tool: Go templates, Jinja, Terraform or ERB. The import reads them with
+// the lines that only have template tags commented out. This file tells the user which of these tags were
+// ignored.
 
-/** Matches an action that `quoteTemplates` has commented out, unless it is a comment in the template too. */
-const commentedAction = /^\s*# ((?:\{\{(?!-?\s*\/\*)|\{%|%\{|<%|\$\{).*)$/
-/** Matches `{{ if`, `{% for`, `%{ else` and the like. */
-const conditionOrLoop = /^(?:\{\{|\{%|%\{|<%(?!=))[-~]?\s*(?:if|unless|el|range|with|for)/
-/** Matches actions that print nothing, such as `{{ end }}` or `{{ $a := 1 }}`. */
-const silentAction = /^(?:\{\{-?\s*(?:end\b|\$\w+\s*:?=)|\{%|%\{|<%(?!=))/
+type ValuesInText = Pick<TextOrigin, 'text' | 'valuesPath'>
+
+/**
+ * Matches the start of a tag: `{{` (Go, Jinja), `{%` (Jinja), `%{` (Terraform), `<%` (ERB) or `${`
+ * (Terraform, shell).
+ */
+const tagStartPattern = /\{\{|\{%|%\{|<%|\$\{/
+/** Matches a line such as `# {{ if .enabled }}`, but not a comment of a Go template that is commented out. */
+const commentedTagPattern = /^\s*# (?<tag>(?:\{\{(?!-?\s*\/\*)|\{%|%\{|<%|\$\{).*)$/
+/** Matches `{{ if`, `{% for`, `%{ else` and the like. `el` is the start of `else`, `elif` and `elsif`. */
+const conditionOrLoopPattern = /^(?:\{\{|\{%|%\{|<%(?!=))[-~]?\s*(?:if|unless|el|range|with|for)/
+/** Matches the tags that print nothing. */
+const silentTagPattern = new RegExp(
+  [
+    /^\{\{-?\s*(?:end\b|\$\w+\s*:?=)/.source, // `{{ end }}` or `{{ $a := 1 }}`.
+    /^(?:\{%|%\{|<%(?!=))/.source, // Any statement of Jinja, Terraform or ERB.
+  ].join('|'),
+)
+const blankOrCommentPattern = /^\s*(?:#|$)/
 
 const maxInsertionNotes = 5
+const maxShownTagLength = 120
 
 /**
  * Returns notes about the conditions, loops and inserted texts within the values, which only the template's
  * tool can evaluate.
  */
-export function noteTemplateActions(
-  origin: Pick<TextOrigin, 'text' | 'valuesPath'> | null,
-): readonly ImportNote[] {
-  if (!origin || !/\{\{|\{%|%\{|<%|\$\{/.test(origin.text)) return []
-  const actions = getValuesLines(origin).flatMap(
-    (line) => commentedAction.exec(line)?.[1]?.slice(0, 120) ?? [],
-  )
-  // The first condition serves as the example for all.
-  const conditions = actions.filter((actionText) => conditionOrLoop.test(actionText)).slice(0, 1)
-  const insertions = actions
-    .filter((actionText) => !conditionOrLoop.test(actionText) && !silentAction.test(actionText))
-    .slice(0, maxInsertionNotes)
-  return [
-    ...conditions.map((actionText) =>
-      createCautionNote(
-        t`Conditions and loops of the template, such as ${actionText}, are not evaluated. The settings of all branches are read.`,
-      ),
-    ),
-    ...insertions.map((actionText) =>
-      createMissingValuesNote(t`The template inserts ${actionText}. These values are not in this file.`),
-    ),
-  ]
+export function noteTemplateActions(valuesInText: ValuesInText | null): readonly ImportNote[] {
+  if (!valuesInText || !tagStartPattern.test(valuesInText.text)) return []
+  const tags = listCommentedTags(valuesInText)
+  const notes: ImportNote[] = []
+
+  const firstCondition = tags.find((tag) => conditionOrLoopPattern.test(tag))
+  if (firstCondition !== undefined) {
+    const message = t`Conditions and loops of the template, such as ${firstCondition}, are not evaluated. The settings of all branches are read.`
+    notes.push(createCautionNote(message))
+  }
+
+  const insertingTags = tags.filter((tag) => !conditionOrLoopPattern.test(tag) && !silentTagPattern.test(tag))
+  for (const tag of insertingTags.slice(0, maxInsertionNotes)) {
+    notes.push(createMissingValuesNote(t`The template inserts ${tag}. These values are not in this file.`))
+  }
+  return notes
+}
+
+/** Lists the tags that have a line of their own within the values, shortened for a message. */
+function listCommentedTags(valuesInText: ValuesInText): readonly string[] {
+  const tags: string[] = []
+  for (const line of selectValuesLines(commentOutTagLines(valuesInText.text), valuesInText)) {
+    const tag = commentedTagPattern.exec(line)?.groups?.['tag']
+    if (tag !== undefined) tags.push(tag.slice(0, maxShownTagLength))
+  }
+  return tags
 }
 
 /**
- * Returns the lines of the values, which are at `valuesPath` in the text, with the comments that follow them.
+ * Returns the lines of a text, with its tag lines commented out. The import has already done that for YAML
+ * files, and those lines stay as they are; it has not for Terraform and scripts.
  */
-function getValuesLines({ text, valuesPath }: Pick<TextOrigin, 'text' | 'valuesPath'>): readonly string[] {
-  // Comment out the actions, which is still needed for Terraform and scripts. Lines that are already
-  // commented out stay.
-  const quotedLines = splitLinesCached(quoteTemplates(text))
-  const lines = splitLinesCached(text).map((line, index) =>
-    commentedAction.test(line) ? line : (quotedLines[index] ?? ''),
+function commentOutTagLines(text: string): readonly string[] {
+  const convertedLines = splitLinesCached(quoteTemplates(text))
+  return splitLinesCached(text).map((line, index) =>
+    commentedTagPattern.test(line) ? line : (convertedLines[index] ?? ''),
   )
+}
+
+/** Returns the lines below the key at `valuesPath`, with the comments that follow them. */
+function selectValuesLines(lines: readonly string[], { text, valuesPath }: ValuesInText): readonly string[] {
   if (valuesPath.length === 0) return lines
-  const place = createYamlLocator(text)(valuesPath)
-  if (place?.depth !== valuesPath.length) return []
-  // The values end at the first line that is not indented more than their key. The place counts from 1.
-  const end = lines.findIndex(
-    (line, index) =>
-      index >= place.startLine && !/^\s*(?:#|$)/.test(line) && line.search(/\S/) < place.startColumn,
+  const locateKey = createYamlLocator(text)
+  const keyPosition = locateKey(valuesPath)
+  const isWholePathFound = keyPosition?.depth === valuesPath.length
+  if (!isWholePathFound) return []
+
+  // Positions count from 1, so the number of the key's line is the index of the next line.
+  const linesBelowKey = lines.slice(keyPosition.startLine)
+  const keyIndent = keyPosition.startColumn - 1
+  const endIndex = linesBelowKey.findIndex(
+    (line) => !blankOrCommentPattern.test(line) && line.search(/\S/) <= keyIndent,
   )
-  return lines.slice(place.startLine, end < 0 ? undefined : end)
+  return endIndex === -1 ? linesBelowKey : linesBelowKey.slice(0, endIndex)
 }

@@ -1,139 +1,228 @@
 import { readValues } from '../../text/values/yaml.ts'
 import { measureIndent } from '../../text/basics.ts'
 
-// Makes the templates of other tools readable as YAML. A tag is anything like `{{ .name }}`, `{% if x %}` or
-// `${NAME}`.
-
-/**
- * Placeholders and control tags of Go templates, Jinja, Terraform, ERB and the shell. The limit keeps the
- * search linear.
- */
-const tagPattern = /\{\{.{0,500}?\}\}|\{[%#].{0,500}?[%#]\}|%\{[^}]{0,500}\}|<%.{0,500}?%>|\$\{[^}]{0,500}\}/g
-
-/** Tags that choose or repeat parts of a text and have no value of their own. */
-const controlTag =
-  /^(?:\{\{-?\s*(?:(?:if|else|end|range|with|define|block|template|break|continue)\b|\/\*|\$\w+\s*:?=)|\{[%#]|%\{|<%(?!=))/
-const openingTag =
-  /^(?:\{\{-?\s*(?:if|range|with|define|block)\b|\{%-?\s*(?!end|el)|%\{~?\s*(?:if|for)\b|<%-?\s*(?:if|unless|for)\b)/
-const closingTag = /^(?:\{\{-?\s*end\b|\{%-?\s*end|%\{~?\s*end|<%-?\s*end\b)/
-
-/** Splits a line into indentation with list dashes, key, colon, value and comment. */
-const linePartsPattern =
-  /^(\s*(?:- +)*)(?:([^\s#'"[{-][^:#]*|"[^"]*"|'[^']*')(\s*:(?:\s+|$)))?(.*?)(\s+#.*)?$/
-/** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
-const blockScalarHeader = /(?:^|[\s:-])[|>][-+\d]*\s*(?:#.*)?$/
-
-const hasTag = (text: string): boolean => text.search(tagPattern) >= 0
-
-/**
- * Turns placeholders into strings, and lines that contain only an action (`{{- if .x }}`, `%{ if x }`) into
- * comments. Line numbers stay the same.
- */
-export function quoteTemplates(text: string): string {
-  // The indentation of the line that started the current block text, whose lines stay unchanged; -1 outside
-  // of one.
-  let blockScalarIndent = -1
-  let isInMultilineTag = false
-  return text
-    .split('\n')
-    .map((line) => {
-      const indent = measureIndent(line)
-      if (isInMultilineTag) {
-        isInMultilineTag = !line.includes('}}')
-        return `#${line}`
-      }
-      if (blockScalarIndent >= 0 && (line.trim() === '' || indent > blockScalarIndent)) return line
-      blockScalarIndent = blockScalarHeader.test(line) ? indent : -1
-      // An action or comment over several lines.
-      isInMultilineTag = line.startsWith('{{', indent) && !line.includes('}}')
-      if (!isInMultilineTag && !hasTag(line)) return line
-      const isAction = isInMultilineTag || line.replaceAll(tagPattern, '').trim() === ''
-      return isAction
-        ? `${line.slice(0, indent)}# ${line.slice(indent)}`
-        : quoteLine(removeControlTags(line, indent))
-    })
-    .join('\n')
-}
-
-/** Returns the line without control tags before and after its setting. */
-function removeControlTags(line: string, indent: number): string {
-  const matches = [...line.matchAll(tagPattern)]
-  let start = indent
-  for (const { 0: tag, index } of matches) {
-    if (!controlTag.test(tag) || line.slice(start, index).trim() !== '') break
-    start = index + tag.length
-  }
-  const remainingTags = matches.filter(({ index }) => index >= start).map(({ 0: tag }) => tag)
-  const lastTag = matches.at(-1)
-  // If a condition opens within the value, its closing tag belongs to the value too.
-  const endsWithClosingTag =
-    lastTag && closingTag.test(lastTag[0]) && !remainingTags.some((tag) => openingTag.test(tag))
-  const end =
-    endsWithClosingTag && line.slice(lastTag.index + lastTag[0].length).trim() === ''
-      ? lastTag.index
-      : line.length
-  return line.slice(0, indent) + line.slice(start, end)
-}
-
-/**
- * Replaces each tag with as many `x`. Tags may contain any character, so the YAML structure is read without
- * them.
- */
-const maskTags = (text: string): string => text.replaceAll(tagPattern, (tag) => 'x'.repeat(tag.length))
-
-function quoteLine(line: string): string {
-  const maskedParts: readonly (string | undefined)[] = linePartsPattern.exec(maskTags(line))?.slice(1) ?? []
-  // Cut the original line at the same offsets as the masked one.
-  const parts: string[] = []
-  let offset = 0
-  for (const maskedPart of maskedParts) {
-    const length = maskedPart?.length ?? 0
-    parts.push(line.slice(offset, offset + length))
-    offset += length
-  }
-  const [start = '', key = '', colon = '', value = '', comment = ''] = parts
-  return (
-    start +
-    (hasTag(key) ? quoteValue(key) : key) +
-    colon +
-    (hasTag(value) ? quoteValue(value) : value) +
-    comment
-  )
-}
-
-const wrapInQuotes = (part: string): string => `'${part.replaceAll("'", "''")}'`
-
-/** An item of a list or map on one line. */
-const flowItem = /"(?:\\.|[^"\\])*"|'[^']*'|(?:[^\s[\]{},'":]|:(?!\s)| +(?![\s[\]{},#]))+/g
-
-/** Quotes a plain scalar, or the items with tags in `[a, b]` or `{a: b}`. */
-function quoteValue(value: string): string {
-  const maskedValue = maskTags(value)
-  // A quoted text, block text, anchor, alias, YAML tag or comment stays as it is.
-  if (/^["'|>&*!#]/.test(maskedValue)) return value
-  if (!/^[[{]/.test(maskedValue)) return wrapInQuotes(value)
-  let position = 0
-  const parts = [...maskedValue.matchAll(flowItem)].map(({ 0: maskedItem, index }) => {
-    const before = value.slice(position, index)
-    position = index + maskedItem.length
-    const itemText = value.slice(index, position)
-    return (
-      before +
-      (/^["']/.test(maskedItem) || !hasTag(itemText) ? itemText : itemText.replace(/\S.*/, wrapInQuotes))
-    )
-  })
-  return parts.join('') + value.slice(position)
-}
+// Makes the templates of other tools readable as YAML, without evaluating them. A tag is a placeholder such
+// as `{{ .name }}` or `${NAME}`, or a control tag such as `{% if x %}`, which has no value of its own.
 
 type TemplatedValues = ReturnType<typeof readValues> & { readonly text: string }
 
 /**
- * Reads values like Helm does. If that fails, it tries again with the template tags quoted. The result
+ * Matches any tag. A tag may have at most 500 characters, so that unclosed tags cannot make the search
+ * quadratic.
+ */
+const tagPattern = new RegExp(
+  [
+    /\{\{.{0,500}?\}\}/.source, // Go templates and Jinja: `{{ .name }}`.
+    /\{[%#].{0,500}?[%#]\}/.source, // Jinja: `{% if x %}` or `{# comment #}`.
+    /%\{[^}]{0,500}\}/.source, // Terraform: `%{ if x }`.
+    /<%.{0,500}?%>/.source, // ERB: `<%= name %>`.
+    /\$\{[^}]{0,500}\}/.source, // Terraform and the shell: `${NAME}`.
+  ].join('|'),
+  'g',
+)
+
+const controlTagPattern = new RegExp(
+  [
+    /^\{\{-?\s*(?:if|else|end|range|with|define|block|template|break|continue)\b/.source, // A keyword of Go templates.
+    /^\{\{-?\s*(?:\/\*|\$\w+\s*:?=)/.source, // A comment or an assignment of Go templates.
+    /^(?:\{[%#]|%\{|<%(?!=))/.source, // Any statement of Jinja, Terraform or ERB.
+  ].join('|'),
+)
+
+/** Matches a control tag that starts a condition, loop or other block. */
+const openingTagPattern = new RegExp(
+  [
+    /^\{\{-?\s*(?:if|range|with|define|block)\b/.source, // Go templates.
+    /^\{%-?\s*(?!end|el)/.source, // Jinja.
+    /^%\{~?\s*(?:if|for)\b/.source, // Terraform.
+    /^<%-?\s*(?:if|unless|for)\b/.source, // ERB.
+  ].join('|'),
+)
+
+/** Matches `{{ end }}`, `{% endif %}`, `%{ endfor }` and `<% end %>`. */
+const closingTagPattern = /^(?:\{\{-?\s*end\b|\{%-?\s*end|%\{~?\s*end|<%-?\s*end\b)/
+
+/** Splits a line of YAML, such as `  - name: a # comment`, into its parts. */
+const linePartsPattern = new RegExp(
+  [
+    /^(?<indentAndDashes>\s*(?:- +)*)/.source,
+    /(?:(?<key>[^\s#'"[{-][^:#]*|"[^"]*"|'[^']*')(?<colon>\s*:(?:\s+|$)))?/.source,
+    /(?<value>.*?)(?<comment>\s+#.*)?$/.source,
+  ].join(''),
+)
+
+/** Matches a line that ends with `|` or `>-`, and so starts a block scalar: a text of several lines. */
+const blockScalarHeaderPattern = /(?:^|[\s:-])[|>][-+\d]*\s*(?:#.*)?$/
+
+/** Matches a scalar within `[a, b]` or `{a: b}`. */
+const flowScalarPattern = new RegExp(
+  [
+    /"(?:\\.|[^"\\])*"/.source,
+    /'[^']*'/.source,
+    /(?:[^\s[\]{},'":]|:(?!\s)| +(?![\s[\]{},#]))+/.source, // Without quotes. It can have inner colons and spaces.
+  ].join('|'),
+  'g',
+)
+
+/** Matches the start of a quoted text, block scalar, anchor, alias, explicit type (`!!str`) or comment. */
+const yamlIndicatorPattern = /^["'|>&*!#]/
+const flowCollectionStartPattern = /^[[{]/
+const openingQuotePattern = /^["']/
+const textAfterSpacesPattern = /\S.*/
+
+/**
+ * Reads values like Helm does. If that fails, it converts the template to YAML and tries again. The result
  * includes the text that was read.
  */
 export function readTemplatedValues(text: string): TemplatedValues {
   const result = readValues(text)
   if (result.ok) return { ...result, text }
-  const quotedText = quoteTemplates(text)
-  return quotedText === text ? { ...result, text } : { ...readValues(quotedText), text: quotedText }
+  const yamlText = quoteTemplates(text)
+  if (yamlText === text) return { ...result, text }
+  return { ...readValues(yamlText), text: yamlText }
+}
+
+/**
+ * Puts placeholders in quotes, and comments out the lines that only have tags. For example,
+ * `name: {{ .name }}` becomes `name: '{{ .name }}'`, and `{{ if .x }}` becomes `# {{ if .x }}`. Line numbers
+ * and the content of block scalars stay the same.
+ */
+export function quoteTemplates(text: string): string {
+  const yamlLines: string[] = []
+  let blockScalarHeaderIndent: number | null = null
+  let isInMultilineTag = false
+  for (const line of text.split('\n')) {
+    const indent = measureIndent(line)
+    if (isInMultilineTag) {
+      yamlLines.push(`#${line}`)
+      isInMultilineTag = !line.includes('}}')
+    } else if (continuesBlockScalar(line, blockScalarHeaderIndent)) {
+      yamlLines.push(line)
+    } else {
+      blockScalarHeaderIndent = blockScalarHeaderPattern.test(line) ? indent : null
+      isInMultilineTag = line.startsWith('{{', indent) && !line.includes('}}')
+      yamlLines.push(isInMultilineTag ? commentOutLine(line, indent) : convertLine(line, indent))
+    }
+  }
+  return yamlLines.join('\n')
+}
+
+/**
+ * @param headerIndent the indentation of the line that started the current block scalar; null outside of one
+ */
+function continuesBlockScalar(line: string, headerIndent: number | null): boolean {
+  if (headerIndent === null) return false
+  return line.trim() === '' || measureIndent(line) > headerIndent
+}
+
+function convertLine(line: string, indent: number): string {
+  if (!hasTag(line)) return line
+  const hasOnlyTags = line.replaceAll(tagPattern, '').trim() === ''
+  return hasOnlyTags ? commentOutLine(line, indent) : quoteKeyAndValue(removeOuterControlTags(line, indent))
+}
+
+function hasTag(text: string): boolean {
+  return text.search(tagPattern) >= 0
+}
+
+function commentOutLine(line: string, indent: number): string {
+  return `${line.slice(0, indent)}# ${line.slice(indent)}`
+}
+
+/** Turns `{{ if .x }}enabled: true{{ end }}` into `enabled: true`. */
+function removeOuterControlTags(line: string, indent: number): string {
+  const tagMatches = [...line.matchAll(tagPattern)]
+  const settingStart = skipLeadingControlTags(line, indent, tagMatches)
+  const settingEnd = findTrailingClosingTag(line, settingStart, tagMatches)?.index ?? line.length
+  return line.slice(0, indent) + line.slice(settingStart, settingEnd)
+}
+
+/** Returns the offset after the control tags with which a line starts. */
+function skipLeadingControlTags(
+  line: string,
+  indent: number,
+  tagMatches: readonly RegExpExecArray[],
+): number {
+  let offset = indent
+  for (const tagMatch of tagMatches) {
+    const [tag] = tagMatch
+    const hasTextBeforeTag = line.slice(offset, tagMatch.index).trim() !== ''
+    if (hasTextBeforeTag || !controlTagPattern.test(tag)) break
+    offset = tagMatch.index + tag.length
+  }
+  return offset
+}
+
+/**
+ * Returns the closing tag that ends a line. If a condition opens within the setting, that tag belongs to the
+ * setting, and the result is null.
+ */
+function findTrailingClosingTag(
+  line: string,
+  settingStart: number,
+  tagMatches: readonly RegExpExecArray[],
+): RegExpExecArray | null {
+  const lastMatch = tagMatches.at(-1)
+  if (!lastMatch) return null
+  const [lastTag] = lastMatch
+  const isAtLineEnd = line.slice(lastMatch.index + lastTag.length).trim() === ''
+  if (!isAtLineEnd || !closingTagPattern.test(lastTag)) return null
+  const matchesInSetting = tagMatches.filter(({ index }) => index >= settingStart)
+  const hasOpeningTagInSetting = matchesInSetting.some(([tag]) => openingTagPattern.test(tag))
+  return hasOpeningTagInSetting ? null : lastMatch
+}
+
+/**
+ * Overwrites each character of each tag with `x`. Tags may contain any character, so the YAML structure is
+ * read without them.
+ */
+function maskTags(text: string): string {
+  return text.replaceAll(tagPattern, (tag) => 'x'.repeat(tag.length))
+}
+
+function quoteKeyAndValue(line: string): string {
+  const maskedParts = linePartsPattern.exec(maskTags(line))?.groups ?? {}
+  // Masking keeps all lengths, so the original line is cut at the same offsets.
+  let offset = 0
+  const takeNextPart = (maskedPart = ''): string => {
+    const partStart = offset
+    offset += maskedPart.length
+    return line.slice(partStart, offset)
+  }
+  const indentAndDashes = takeNextPart(maskedParts['indentAndDashes'])
+  const key = takeNextPart(maskedParts['key'])
+  const colon = takeNextPart(maskedParts['colon'])
+  const value = takeNextPart(maskedParts['value'])
+  const comment = takeNextPart(maskedParts['comment'])
+  return indentAndDashes + quoteIfTagged(key) + colon + quoteIfTagged(value) + comment
+}
+
+/** Quotes a plain scalar that has a tag, or each such scalar in `[a, b]` or `{a: b}`. */
+function quoteIfTagged(keyOrValue: string): string {
+  if (!hasTag(keyOrValue)) return keyOrValue
+  const maskedText = maskTags(keyOrValue)
+  if (yamlIndicatorPattern.test(maskedText)) return keyOrValue
+  if (!flowCollectionStartPattern.test(maskedText)) return wrapInQuotes(keyOrValue)
+  return quoteFlowScalars(keyOrValue, maskedText)
+}
+
+/** Turns `[a, {{ .b }}]` into `[a, '{{ .b }}']`. */
+function quoteFlowScalars(collection: string, maskedCollection: string): string {
+  let quotedCollection = ''
+  let previousEnd = 0
+  for (const scalarMatch of maskedCollection.matchAll(flowScalarPattern)) {
+    const [maskedScalar] = scalarMatch
+    const scalarEnd = scalarMatch.index + maskedScalar.length
+    const scalar = collection.slice(scalarMatch.index, scalarEnd)
+    const shouldQuote = !openingQuotePattern.test(maskedScalar) && hasTag(scalar)
+    quotedCollection += collection.slice(previousEnd, scalarMatch.index)
+    // The spaces before a scalar stay outside its quotes.
+    quotedCollection += shouldQuote ? scalar.replace(textAfterSpacesPattern, wrapInQuotes) : scalar
+    previousEnd = scalarEnd
+  }
+  return quotedCollection + collection.slice(previousEnd)
+}
+
+function wrapInQuotes(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`
 }

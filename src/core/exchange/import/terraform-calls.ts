@@ -1,83 +1,137 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import type { LineSpan, TerraformLoopState } from './found-release.ts'
-import { evaluateHcl } from './hcl-evaluate.ts'
-import { parseHclBody, blankHclBlockComments } from './hcl.ts'
+import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
+import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import {
   fillTerraformVariables,
   resolveWholeValueReferences,
   collectVariablesAndLocals,
+  type TerraformValuesByName,
 } from './terraform-defaults.ts'
-import { expandBlockInstances, createTerraformScope } from './terraform-each.ts'
+import { type BlockInstance, expandBlockInstances } from './terraform-each.ts'
+import { createTerraformScope } from './terraform-scope.ts'
 
 // Finds where Terraform or Terragrunt calls a module of the same repository, and with which inputs.
 
-/** A call of a module in the same repository, by Terraform or Terragrunt. */
+/** One call of a module. A block with `for_each` or `count` makes one call for each item. */
 export interface ModuleCall extends LineSpan {
-  /** The folder of the module, relative to that of the call. */
+  /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
   /**
-   * The arguments of the call. `for_each` holds the item of this instance, or the loop's expression if its
-   * items are unknown.
+   * The arguments of the call. `for_each` holds the item of this call, or the loop's expression if its items
+   * are unknown.
    */
   readonly inputs: JsonObject
   readonly loop: TerraformLoopState
 }
 
-/** Matches `module "name" {`, or Terragrunt's `inputs = {` (captured). */
-const moduleCallHeader = /^[ \t]*(?:module[ \t]+"?[^"\s{]*"?|(inputs)[ \t]*=)[ \t]*\{/gm
+/** A `module` block, or the `inputs` of Terragrunt. */
+interface CallBlock extends LineSpan {
+  readonly source: string
+  readonly body: Body
+}
 
-/** How Terraform and Terragrunt name the folder of the file. */
+/** What the calling file knows, in the two forms that the evaluation needs. */
+interface CallerContext {
+  readonly variablesAndLocals: TerraformValuesByName
+  readonly scope: HclScope
+}
+
+/** Matches `module "name" {`, or Terragrunt's `inputs = {`. */
+const callHeaderPattern = /^[ \t]*(?:module[ \t]+"?[^"\s{]*"?|(?<terragruntInputs>inputs)[ \t]*=)[ \t]*\{/gm
+/** Matches `source = "../module"`, which Terragrunt has outside its `inputs`. */
+const terragruntSourcePattern = /^[ \t]*source[ \t]*=[ \t]*"(?<source>[^"\n]*)"/m
+/** Matches a source in the same repository: `./a`, `../a` or `${get_repo_root()}/a`. */
+const localSourcePattern = /^(?:\.|\$\{get_repo_root\(\)\})/
+/**
+ * Matches the empty position before `var.` or `local.` in `${var.a}`, or in a call such as
+ * `${file(local.a)}`.
+ */
+const referenceStartPattern = /(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g
+
+/** Matches `${path.module}` and `${get_terragrunt_dir()}`, which stand for the folder of the file. */
 export const currentFolderExpression = /\$\{(?:path\.module|get_terragrunt_dir\(\))\}/g
 
 /**
- * Returns the calls of local modules in a file. In their inputs, `${path.module}` is rewritten to
- * `${path.root}`.
+ * Returns the calls of local modules in a file, with their inputs evaluated as far as possible.
+ * @param otherFiles the other files of the repository, each wrapped in an object; the variables and locals of
+ *   those in the same folder are read
  */
 export function findModuleCalls(
   text: string,
-  path: string,
-  otherFiles: readonly JsonObject[],
+  filePath: string,
+  otherFiles: readonly JsonObject[] = [],
 ): readonly ModuleCall[] {
-  const matches = [...blankHclBlockComments(text).matchAll(moduleCallHeader)]
-  if (matches.length === 0) return []
+  const blocks = findLocalCallBlocks(text)
+  if (blocks.length === 0) return []
+  const variablesAndLocals = collectVariablesAndLocals(text, filePath, otherFiles)
+  const scope = createTerraformScope(variablesAndLocals, filePath, otherFiles)
+  return blocks.flatMap((block) => listCallsOfBlock(block, { variablesAndLocals, scope }))
+}
+
+function findLocalCallBlocks(text: string): readonly CallBlock[] {
+  const headers = [...blankHclBlockComments(text).matchAll(callHeaderPattern)]
+  if (headers.length === 0) return []
   const { lineStarts } = indexTextPositions(text)
-  const defaults = collectVariablesAndLocals(text, path, otherFiles)
-  const fillStrings = (value: Json): Json => {
-    if (Array.isArray(value)) return (value as readonly Json[]).map(fillStrings)
-    if (typeof value !== 'string') return value
-    // Prefix unresolved variables with `root.`, so that they are not mistaken for variables of the called
-    // module.
-    return fillTerraformVariables(value, defaults)
-      .text.replaceAll(currentFolderExpression, '${path.root}')
-      .replaceAll(/(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g, 'root.')
+  const terragruntSource = terragruntSourcePattern.exec(text)?.groups?.['source']
+  const blocks: CallBlock[] = []
+  for (const header of headers) {
+    const parsedBody = parseHclBody(text, header.index + header[0].length)
+    if (!parsedBody) continue
+    const isTerragrunt = header.groups?.['terragruntInputs'] !== undefined
+    const writtenSource = isTerragrunt ? terragruntSource : parsedBody.body.attributes['source']
+    if (typeof writtenSource !== 'string') continue
+    const source = writtenSource.replace(currentFolderExpression, '.')
+    if (!localSourcePattern.test(source)) continue
+    const firstLine = findLineIndex(lineStarts, header.index)
+    const lastLine = findLineIndex(lineStarts, parsedBody.end)
+    blocks.push({ source, body: parsedBody.body, firstLine, lastLine })
   }
-  const scope = createTerraformScope(defaults, path, otherFiles)
-  const terragruntSource = /^[ \t]*source[ \t]*=[ \t]*"([^"\n]*)"/m.exec(text)?.[1]
-  return matches.flatMap(({ index, 0: header, 1: isInputs }) => {
-    const block = parseHclBody(text, index + header.length)
-    const rawSource = isInputs ? terragruntSource : block?.body.attributes['source']
-    const source = typeof rawSource === 'string' ? rawSource.replace(currentFolderExpression, '.') : ''
-    // Only modules with a path in this repository count.
-    if (!block || !/^(?:\.|\$\{get_repo_root\(\)\})/.test(source)) return []
-    const [line, lastLine] = [findLineIndex(lineStarts, index), findLineIndex(lineStarts, block.end)]
-    // `fillItem` fills in the expressions that depend on the loop's item, such as `each.key`.
-    return expandBlockInstances(block.body, () => scope).map(({ loopState, loopItem, fill: fillItem }) => {
-      const inputs = Object.entries(block.body.attributes).map(([key, rawValue]): [string, Json] => {
-        const value = fillItem(rawValue)
-        const evaluated =
-          typeof value === 'string' && !value.includes('\n') ? evaluateHcl(value, scope) : value
-        // The empty set would collect the names of the variables used, which are not needed here.
-        const resolved = resolveWholeValueReferences(evaluated, () => defaults)
-        return [key, isObject(resolved) ? resolved : fillStrings(resolved)]
-      })
-      return {
-        source,
-        inputs: { ...Object.fromEntries(inputs), for_each: loopItem },
-        loop: loopState,
-        firstLine: line,
-        lastLine,
-      }
-    })
-  })
+  return blocks
+}
+
+function listCallsOfBlock(
+  { source, body, firstLine, lastLine }: CallBlock,
+  caller: CallerContext,
+): readonly ModuleCall[] {
+  return expandBlockInstances(body, () => caller.scope).map((instance) => ({
+    source,
+    inputs: evaluateInputs(body, instance, caller),
+    loop: instance.loopState,
+    firstLine,
+    lastLine,
+  }))
+}
+
+function evaluateInputs(body: Body, instance: BlockInstance, caller: CallerContext): JsonObject {
+  const entries = Object.entries(body.attributes).map(([name, writtenValue]): [string, Json] => [
+    name,
+    evaluateInput(instance.resolveItemExpressions(writtenValue), caller),
+  ])
+  return { ...Object.fromEntries(entries), for_each: instance.loopItem }
+}
+
+/**
+ * Evaluates a string of one line. In a longer text, such as a heredoc with values, only plain references are
+ * replaced. A map stays as it is.
+ */
+function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
+  const isSingleLine = typeof input === 'string' && !input.includes('\n')
+  const evaluatedInput = isSingleLine ? evaluateHcl(input, scope) : input
+  const resolvedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
+  return isObject(resolvedInput) ? resolvedInput : bindReferencesToCaller(resolvedInput, variablesAndLocals)
+}
+
+/**
+ * Fills the known variables into a string or a list of strings. The remaining references are marked as the
+ * caller's, so that they are not mistaken for those of the called module: `${var.a}` becomes `${root.var.a}`,
+ * and `${path.module}` becomes `${path.root}`.
+ */
+function bindReferencesToCaller(value: Json, variablesAndLocals: TerraformValuesByName): Json {
+  if (Array.isArray(value))
+    return (value as readonly Json[]).map((item) => bindReferencesToCaller(item, variablesAndLocals))
+  if (typeof value !== 'string') return value
+  const { text } = fillTerraformVariables(value, variablesAndLocals)
+  return text.replaceAll(currentFolderExpression, '${path.root}').replaceAll(referenceStartPattern, 'root.')
 }

@@ -1,95 +1,78 @@
 import type { Json, JsonObject } from '../../text/json.ts'
 import type { TerraformLoopState } from './found-release.ts'
 import { evaluateHcl, type HclScope, extendHclScope } from './hcl-evaluate.ts'
-import { listHclEntries, toHclSet, type HclValue } from './hcl-functions.ts'
-import { readSoleTfvarsFile, type TerraformValuesByName } from './terraform-defaults.ts'
+import { listHclEntries, toHclSet } from './hcl-functions.ts'
+import type { Body } from './hcl.ts'
 
 // Expands a Terraform block with `for_each` or `count` into its instances.
 
+export interface BlockInstance {
+  /**
+   * `item` for one iteration of a loop. Otherwise the block has no loop (`none`), or its items are `empty` or
+   * `unknown`.
+   */
+  readonly loopState: TerraformLoopState
+  /**
+   * The item, such as `{ each: { key, value } }` or `{ count: { index } }`. If the items are unknown, it is
+   * the loop's expression.
+   */
+  readonly loopItem: Json
+  /** Evaluates the expressions in a value that depend on the item, such as `${each.key}`. */
+  readonly resolveItemExpressions: (value: Json) => Json
+}
+
 /** Limits the work, because each instance is read in full. */
 const maxInstances = 200
-/** The budget for evaluating expressions, in characters. */
-const maxWork = 5_000_000
-/** Limits chains of locals that refer to each other. */
-const maxDepth = 10
 
-interface BlockInstance {
-  readonly loopState: TerraformLoopState
-  /** The item of this instance, or the loop's expression if its items are unknown. */
-  readonly loopItem: Json
-  /** Fills in the expressions that depend on the item. */
-  readonly fill: (value: Json) => Json
-}
-
-const isEmpty = (value: HclValue): boolean =>
-  value === undefined || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)
-
-/**
- * Creates the scope that resolves the variables and locals of a file. A variable without a default, or with
- * an empty one, would install nothing, so it is taken from the folder's only `.tfvars` file.
- */
-export function createTerraformScope(
-  defaults: TerraformValuesByName,
-  path: string,
-  otherFiles: readonly JsonObject[],
-): HclScope {
-  const tfvarsValues = readSoleTfvarsFile(path, otherFiles)
-  const cache = new Map<string, HclValue>()
-  let depth = 0
-  const scope: HclScope = {
-    budget: { left: maxWork },
-    lookUp(name) {
-      if (cache.has(name) || depth === maxDepth) return cache.get(name)
-      // A local that refers to itself stays unknown.
-      cache.set(name, undefined)
-      const rawValue =
-        (isEmpty(defaults.get(name)) ? tfvarsValues.get(name) : undefined) ?? defaults.get(name)
-      depth++
-      const value =
-        rawValue !== undefined && name.startsWith('local.') ? evaluateHcl(rawValue, scope) : rawValue
-      depth--
-      // `set.var.teams` marks that the variable `var.teams` has the type of a set.
-      cache.set(name, defaults.has(`set.${name}`) ? (toHclSet(value) ?? value) : value)
-      return cache.get(name)
-    },
-  }
-  return scope
-}
+/** Matches an expression that depends on the item, such as `each.key` or `count.index`. */
+const itemReferencePattern = /\b(?:each|count)\./
 
 /**
  * Returns the instances of a block. If there are none or they are unknown, it returns the block itself once,
  * so that it is still checked.
  */
-export function expandBlockInstances(
-  body: { readonly attributes: JsonObject },
-  getScope: () => HclScope,
-): readonly BlockInstance[] {
-  const { for_each: each, count } = body.attributes
-  const loopExpression = each ?? count ?? null
-  const singleInstance = (loop: TerraformLoopState): readonly BlockInstance[] => [
-    { loopState: loop, loopItem: loop === 'unknown' ? loopExpression : null, fill: (value) => value },
-  ]
-  if (loopExpression === null) return singleInstance('none')
+export function expandBlockInstances(body: Body, getScope: () => HclScope): readonly BlockInstance[] {
+  const { for_each: forEachExpression, count: countExpression } = body.attributes
+  const loopExpression = forEachExpression ?? countExpression ?? null
+  if (loopExpression === null) return [createSoleInstance('none')]
+
   const scope = getScope()
-  const value = evaluateHcl(loopExpression, scope)
-  const items = each === undefined ? listCountItems(value) : listForEachItems(value)
-  if (!items || items.length > maxInstances) return singleInstance('unknown')
-  if (items.length === 0) return singleInstance('empty')
-  // `count = 1` is only a switch, unless the block uses the index.
-  if (value === 1 && !JSON.stringify(body).includes('count.index')) return singleInstance('none')
+  const collectionOrCount = evaluateHcl(loopExpression, scope)
+  const items =
+    forEachExpression === undefined ? listCountItems(collectionOrCount) : listForEachItems(collectionOrCount)
+  if (!items || items.length > maxInstances) return [createSoleInstance('unknown', loopExpression)]
+  if (items.length === 0) return [createSoleInstance('empty')]
+  // `count = 1` only switches a block on, unless the block uses the index.
+  if (collectionOrCount === 1 && !usesCountIndex(body)) return [createSoleInstance('none')]
+
   return items.map((item) => ({
     loopState: 'item',
     loopItem: item,
-    fill: (expression) => evaluateHcl(expression, extendHclScope(scope, item), /\b(?:each|count)\./),
+    resolveItemExpressions: (value) => evaluateHcl(value, extendHclScope(scope, item), itemReferencePattern),
   }))
 }
 
-const listCountItems = (count: Json): readonly JsonObject[] | undefined =>
-  typeof count === 'number' && Number.isInteger(count) && count >= 0 && count <= maxInstances
-    ? Array.from({ length: count }, (_, index) => ({ count: { index } }))
-    : undefined
+function createSoleInstance(
+  loopState: TerraformLoopState,
+  unknownLoopExpression: Json = null,
+): BlockInstance {
+  return { loopState, loopItem: unknownLoopExpression, resolveItemExpressions: (value) => value }
+}
 
-const listForEachItems = (collection: Json): readonly JsonObject[] | undefined =>
-  listHclEntries(Array.isArray(collection) ? toHclSet(collection) : collection)?.map(([key, value]) => ({
-    each: { key, value },
-  }))
+/** Searches all arguments and nested blocks. */
+function usesCountIndex(body: Body): boolean {
+  return JSON.stringify(body).includes('count.index')
+}
+
+/** Returns undefined unless the count is a whole number within the limit. */
+function listCountItems(count: Json): readonly JsonObject[] | undefined {
+  const isValidCount = typeof count === 'number' && Number.isInteger(count) && count >= 0
+  if (!isValidCount || count > maxInstances) return undefined
+  return Array.from({ length: count }, (_, index) => ({ count: { index } }))
+}
+
+/** A list is read as a set. Returns undefined if the entries are unknown. */
+function listForEachItems(collection: Json): readonly JsonObject[] | undefined {
+  const mapOrSet = Array.isArray(collection) ? toHclSet(collection) : collection
+  return listHclEntries(mapOrSet)?.map(([key, value]) => ({ each: { key, value } }))
+}

@@ -6,77 +6,101 @@ import { findReleasesInObjects } from './object-releases.ts'
 import type { ImportOptions } from './result.ts'
 import { resolveWholeValueReferences, type TerraformValuesByName } from './terraform-defaults.ts'
 
-const resourceHeader =
-  /^[ \t]*resource[ \t]+"(kubernetes_manifest|loft_virtual_cluster(?:_instance|_template)?)"[ \t]+"[^"\n]*"[ \t]*\{/gm
+// Terraform can create Kubernetes objects that install vCluster, such as a HelmRelease or a
+// VirtualClusterInstance. This file converts such resources to the objects that they stand for, and reads the
+// releases in them. Source: docs/resources of hashicorp/terraform-provider-kubernetes and
+// loft-sh/terraform-provider-loft.
+
+/** Matches `resource "kubernetes_manifest" "name" {`, and the same for the resources of vCluster Platform. */
+const resourceHeaderPattern =
+  /^[ \t]*resource[ \t]+"(?<resourceType>kubernetes_manifest|loft_virtual_cluster(?:_instance|_template)?)"[ \t]+"[^"\n]*"[ \t]*\{/gm
+const underscoreAndLetterPattern = /_(?<letter>[a-z])/g
+
+const platformApiVersion = 'management.loft.sh/v1'
 
 /**
- * Finds the releases in Kubernetes objects that are written in Terraform: `kubernetes_manifest`, and the
- * resources of the provider for vCluster Platform. Source: docs/resources of
- * hashicorp/terraform-provider-kubernetes and loft-sh/terraform-provider-loft.
+ * Returns the releases of the Kubernetes objects in a Terraform file. Objects with unreadable values are left
+ * out.
  */
 export function findTerraformObjectReleases(
   text: string,
-  { objectsFromOtherFiles: otherObjects }: Pick<ImportOptions, 'objectsFromOtherFiles'>,
-  getDefaults: () => TerraformValuesByName,
+  { objectsFromOtherFiles }: Pick<ImportOptions, 'objectsFromOtherFiles'>,
+  getVariablesAndLocals: () => TerraformValuesByName,
 ): readonly FoundRelease[] {
   if (!text.includes('resource')) return []
+  // The readers expect objects in YAML documents, so each object is presented as the root of one.
   const document = { text, linesBefore: 0 }
+  const objects = listKubernetesObjects(text, getVariablesAndLocals)
+  const objectsInDocuments = objects.map((object) => ({ object, path: [], document, documentValue: object }))
+  const releases = findReleasesInObjects(objectsInDocuments, objectsFromOtherFiles).filter(
+    (result) => result.ok,
+  )
+  // The file is not really YAML, so the text and position of the values are unknown.
+  return releases.map((release) => ({ ...release, valuesText: null, valuesOrigin: null }))
+}
+
+/** Converts the resources of a file, up to the first one that cannot be parsed. */
+function listKubernetesObjects(
+  text: string,
+  getVariablesAndLocals: () => TerraformValuesByName,
+): readonly JsonObject[] {
   const objects: JsonObject[] = []
-  let consumedOffset = 0
-  for (const { index, 0: header, 1: type = '' } of blankHclBlockComments(text).matchAll(resourceHeader)) {
-    if (index < consumedOffset) continue
-    const block = parseHclBody(text, index + header.length)
-    if (!block) break
-    consumedOffset = block.end
-    const object = toKubernetesObject(type, block.body, getDefaults)
+  let previousResourceEnd = 0
+  const headers = blankHclBlockComments(text).matchAll(resourceHeaderPattern)
+  for (const header of headers) {
+    const isInsidePreviousResource = header.index < previousResourceEnd
+    if (isInsidePreviousResource) continue
+    const parsedBody = parseHclBody(text, header.index + header[0].length)
+    if (!parsedBody) break
+    previousResourceEnd = parsedBody.end
+    const resourceType = header.groups?.['resourceType'] ?? ''
+    const object = toKubernetesObject(resourceType, parsedBody.body, getVariablesAndLocals)
     if (isObject(object)) objects.push(object)
   }
-  const placedObjects = objects.map((object) => ({ object, path: [], document, documentValue: object }))
-  // The text is not YAML, so the values have no place in it.
-  return findReleasesInObjects(placedObjects, otherObjects).flatMap((result) =>
-    result.ok ? [{ ...result, valuesText: null, valuesOrigin: null }] : [],
-  )
+  return objects
 }
 
 function toKubernetesObject(
-  type: string,
+  resourceType: string,
   body: Body,
-  getDefaults: () => TerraformValuesByName,
+  getVariablesAndLocals: () => TerraformValuesByName,
 ): Json | undefined {
-  if (type === 'kubernetes_manifest') return body.attributes['manifest']
+  if (resourceType === 'kubernetes_manifest') return body.attributes['manifest']
   const fields = toObjectFields(body)
-  const apiVersion = 'management.loft.sh/v1'
-  if (type.endsWith('_instance')) return { ...fields, apiVersion, kind: 'VirtualClusterInstance' }
-  if (type.endsWith('_template')) return { ...fields, apiVersion, kind: 'VirtualClusterTemplate' }
+  if (resourceType.endsWith('_instance'))
+    return { ...fields, apiVersion: platformApiVersion, kind: 'VirtualClusterInstance' }
+  if (resourceType.endsWith('_template'))
+    return { ...fields, apiVersion: platformApiVersion, kind: 'VirtualClusterTemplate' }
+
   // `loft_virtual_cluster` has flat arguments instead of the fields of the object.
   const getField = (name: string): Json => getAtPath(fields, [name]) ?? null
   const helmRelease = {
     chart: { name: getField('chartName'), version: getField('chartVersion') },
-    values: resolveWholeValueReferences(getField('values'), getDefaults),
+    values: resolveWholeValueReferences(getField('values'), getVariablesAndLocals),
   }
   return {
-    apiVersion,
+    apiVersion: platformApiVersion,
     kind: 'VirtualCluster',
     metadata: { name: getField('name'), namespace: getField('namespace') },
     spec: { helmRelease },
   }
 }
 
-const toCamelCase = (name: string): string =>
-  name.replaceAll(/_([a-z])/g, (_, letter: string) => letter.toUpperCase())
-
 /**
  * Converts arguments and nested blocks to fields in camel case. The repeated `versions` blocks become a list.
  */
 function toObjectFields({ attributes, blocks }: Body): JsonObject {
-  const versions = blocks.filter(({ name }) => name === 'versions').map(({ body }) => toObjectFields(body))
-  const otherBlocks = blocks
-    .filter(({ name }) => name !== 'versions')
-    .map(({ name, body }) => [name, toObjectFields(body)] as const)
-  return {
-    ...Object.fromEntries(
-      [...Object.entries(attributes), ...otherBlocks].map(([name, value]) => [toCamelCase(name), value]),
-    ),
-    ...(versions.length > 0 && { versions }),
+  const fieldsByName = new Map<string, Json>()
+  const versions: JsonObject[] = []
+  for (const [name, value] of Object.entries(attributes)) fieldsByName.set(toCamelCase(name), value)
+  for (const { name, body } of blocks) {
+    if (name === 'versions') versions.push(toObjectFields(body))
+    else fieldsByName.set(toCamelCase(name), toObjectFields(body))
   }
+  if (versions.length > 0) fieldsByName.set('versions', versions)
+  return Object.fromEntries(fieldsByName)
+}
+
+function toCamelCase(snakeCaseName: string): string {
+  return snakeCaseName.replaceAll(underscoreAndLetterPattern, (_, letter: string) => letter.toUpperCase())
 }

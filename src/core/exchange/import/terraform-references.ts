@@ -1,57 +1,107 @@
 import type { Json } from '../../text/json.ts'
-import { parseHclBody } from './hcl.ts'
+import { type Body, parseHclBody } from './hcl.ts'
 
 // Traces which variables, locals and blocks a Terraform expression depends on.
 
+interface NamedDefinition {
+  /**
+   * The name by which expressions refer to it: `var.teams`, `data.http.teams` or `module.teams`. The
+   * `for_each` or `count` of a block is a definition of its own, such as `loop.module.teams`.
+   */
+  readonly name: string
+  /**
+   * Everything on which the definition depends, in no fixed shape, because it is only searched and compared.
+   * It is null for the loop of a block that has none.
+   */
+  readonly value: Json
+}
+
+/** Matches `locals {`, `variable "teams" {` and `resource "aws_vpc" "main" {`. */
+const blockHeaderPattern =
+  /^[ \t]*(?<keyword>variable|locals|data|module|resource)\b(?<labelsText>[\w" \t-]*)\{/gm
+const labelPattern = /[\w-]+/g
+
+/** Matches a reference such as `var.teams`, `data.http.teams` or `aws_vpc.main[each.key]`. */
+const referencePattern = new RegExp(
+  [
+    /\b(?<name>(?:var|local|module|each|data\.\w+|[a-z\d]+_\w+)\.[\w-]+)/.source, // The alternative with `_` is a resource type.
+    /(?<instanceIndex>\[(?:each|count)\.)?/.source,
+  ].join(''),
+  'g',
+)
+
+const emptyBody: Body = { attributes: {}, blocks: [] }
+
+/** No definition has this name, so it can stand for the value whose dependencies are collected. */
+const rootValueName = ''
+
 /**
- * Lists the definitions in a file, each with the name under which expressions refer to it: `var.teams`,
- * `data.http.teams`, `module.teams`. The `for_each` or `count` of a block is listed separately, as
- * `loop.module.teams`.
+ * Lists the variables, locals, data sources, modules and resources of a file, and the loops of its blocks.
  */
-export function listTerraformDefinitions(text: string): readonly (readonly [string, Json])[] {
-  // Top-level arguments, as in a `.tfvars` file, are variables. The parser needs a closing brace.
-  const body = parseHclBody(`${text}\n}`, 0)?.body
+export function listTerraformDefinitions(text: string): readonly NamedDefinition[] {
+  const blockHeaders = [...text.matchAll(blockHeaderPattern)]
   return [
-    ...Object.entries(body?.attributes ?? {}).map(([key, value]) => [`var.${key}`, value] as const),
-    ...[...text.matchAll(/^[ \t]*(variable|locals|data|module|resource)\b([\w" \t-]*)\{/gm)].flatMap(
-      ({ 0: header, 1: kind = '', 2: labels = '', index }): readonly (readonly [string, Json])[] => {
-        const { attributes = {}, blocks = [] } = parseHclBody(text, index + header.length)?.body ?? {}
-        const name = labels.match(/[\w-]+/g)?.join('.') ?? ''
-        if (kind === 'locals')
-          return Object.entries(attributes).map(([key, value]) => [`local.${key}`, value])
-        if (kind === 'variable')
-          return [[`var.${name}`, [attributes['default'] ?? null, attributes['type'] ?? null]]]
-        const { for_each: each, count, ...rest } = attributes
-        const fullName = kind === 'resource' ? name : `${kind}.${name}`
-        return [
-          [fullName, [rest, blocks as unknown as Json]],
-          [`loop.${fullName}`, each ?? count ?? null],
-        ]
-      },
-    ),
+    ...listTopLevelVariables(text),
+    ...blockHeaders.flatMap((header) => listBlockDefinitions(text, header)),
+  ]
+}
+
+/** Top-level arguments, as in a `.tfvars` file, are variables. */
+function listTopLevelVariables(text: string): readonly NamedDefinition[] {
+  // The parser reads the body of a block, so it needs a closing brace.
+  const bodyOffset = 0
+  const { attributes } = parseHclBody(`${text}\n}`, bodyOffset)?.body ?? emptyBody
+  return Object.entries(attributes).map(([key, value]) => ({ name: `var.${key}`, value }))
+}
+
+function listBlockDefinitions(text: string, header: RegExpExecArray): readonly NamedDefinition[] {
+  const { keyword = '', labelsText = '' } = header.groups ?? {}
+  const { attributes, blocks } = parseHclBody(text, header.index + header[0].length)?.body ?? emptyBody
+  if (keyword === 'locals')
+    return Object.entries(attributes).map(([key, value]) => ({ name: `local.${key}`, value }))
+
+  const dottedLabels = labelsText.match(labelPattern)?.join('.') ?? ''
+  if (keyword === 'variable') {
+    const defaultAndType = [attributes['default'] ?? null, attributes['type'] ?? null]
+    return [{ name: `var.${dottedLabels}`, value: defaultAndType }]
+  }
+
+  const name = keyword === 'resource' ? dottedLabels : `${keyword}.${dottedLabels}`
+  const { for_each: forEachExpression, count: countExpression, ...otherAttributes } = attributes
+  const bodyWithoutLoop = [otherAttributes, blocks as unknown as Json]
+  return [
+    { name, value: bodyWithoutLoop },
+    { name: `loop.${name}`, value: forEachExpression ?? countExpression ?? null },
   ]
 }
 
 /**
- * Returns a value (under the name `''`) and all definitions that it depends on, directly or not, as JSON
- * texts by name.
+ * Returns the JSON text of each definition that the strings in a value refer to, directly or not, by its
+ * name. The value itself comes first, with an empty name. For `'${local.a}'`, the names are `''`, `local.a`,
+ * `loop.local.a`, and those that `local.a` refers to.
  */
 export function collectTerraformDependencies(
-  start: Json,
-  getDefinition: (name: string) => Json,
+  rootValue: Json,
+  getDefinedValue: (name: string) => Json,
 ): ReadonlyMap<string, string> {
-  // Captures a name such as `var.a` or `aws_vpc.a`, and an index such as `[each.` after it.
-  const reference = /\b((?:var|local|module|each|(?:data\.)\w+|[a-z\d]+_\w+)\.[\w-]+)(\[(?:each|count)\.)?/g
-  const definitions = new Map([['', JSON.stringify(start)]])
-  // The iterator also visits the definitions that are added in the loop.
-  for (const text of definitions.values()) {
-    for (const [, name = '', instanceIndex] of text.matchAll(reference)) {
-      // One instance of a block does not depend on the other items of its loop.
-      const dependencies = instanceIndex ? [name] : [name, `loop.${name}`]
-      for (const dependency of dependencies)
-        if (!definitions.has(dependency))
-          definitions.set(dependency, JSON.stringify(getDefinition(dependency)))
+  const jsonTextsByName = new Map([[rootValueName, JSON.stringify(rootValue)]])
+  // The iterator also visits the texts that are added in the loop.
+  for (const jsonText of jsonTextsByName.values()) {
+    for (const name of listReferencedNames(jsonText)) {
+      if (!jsonTextsByName.has(name)) jsonTextsByName.set(name, JSON.stringify(getDefinedValue(name)))
     }
   }
-  return definitions
+  return jsonTextsByName
+}
+
+function listReferencedNames(text: string): readonly string[] {
+  const names: string[] = []
+  for (const reference of text.matchAll(referencePattern)) {
+    const { name = '', instanceIndex } = reference.groups ?? {}
+    names.push(name)
+    // One instance of a block does not depend on the other items of its loop.
+    const isSingleInstance = instanceIndex !== undefined
+    if (!isSingleInstance) names.push(`loop.${name}`)
+  }
+  return names
 }

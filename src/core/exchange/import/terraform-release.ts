@@ -14,18 +14,18 @@ import {
   type ReleaseInputs,
 } from './found-release.ts'
 import { type Body } from './hcl.ts'
-import { parseSetOption } from './helm-set.ts'
+import { parseSetOption, type SetOption } from './helm-set.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
 import { resolveWholeValueReferences, fillTerraformVariables } from './terraform-defaults.ts'
 import {
   convertSetEntry,
   listSetEntries,
-  noteUnevaluatedSetBlock,
-  noteUnevaluatedSetLists,
+  listDynamicSetNotes,
+  listSetExpressionNotes,
   setArgumentNames,
 } from './terraform-set.ts'
-import { readTerraformValuesList, type TerraformFile } from './terraform-values.ts'
+import { readTerraformValuesList, type TerraformFile, type TerraformValuesList } from './terraform-values.ts'
 import { findHclEntry } from './hcl-positions.ts'
 import type { Heredoc } from './hcl-scanner.ts'
 
@@ -42,66 +42,94 @@ export interface ReleaseBlock {
   readonly iteration?: Pick<ReleaseInputs, 'loopState' | 'loopItem'>
 }
 
+/** The values of a release: its `values` list, with `set` and its variants applied. */
+interface ReleaseValues {
+  readonly ok: true
+  readonly mergedValues: JsonObject
+  /** The items of `values`, with references to whole variables resolved. */
+  readonly listItems: readonly Json[]
+  readonly valuesList: TerraformValuesList
+  readonly setOptions: readonly SetOption[]
+  readonly setNotes: readonly ImportNote[]
+}
+
+/** Matches the start of `${…}` or `%{…}`. */
+const expressionStartPattern = /[$%]\{/
+
 /** Builds the release that a block installs. Fails if `values` has invalid YAML. */
 export function buildTerraformRelease(
-  { type, label, body, heredocs, span, iteration }: ReleaseBlock,
+  block: ReleaseBlock,
   file: TerraformFile,
 ): FoundRelease | ImportFailure {
-  const { text } = file
-  // Collects the variables and locals that get filled in, for a note.
+  const { type, label, body, span, iteration } = block
+  // The readers below add the variables and locals that they fill in, for a note.
   const usedVariables = new Set<string>()
+  const releaseValues = readReleaseValues(block, file, usedVariables)
+  if (!releaseValues.ok) return releaseValues
+  const { layers, lastHeredoc, notes: valuesNotes } = releaseValues.valuesList
 
-  const valuesArgument = body.attributes['values'] ?? []
-  const valuesItems = toListOfOneOrMany(
-    resolveWholeValueReferences(valuesArgument, file.getDefaults, usedVariables),
-  )
-  const valuesList = readTerraformValuesList(valuesItems, heredocs, file)
-  if (!valuesList.ok) return valuesList
-  const { layers, lastHeredoc } = valuesList
-  const valuesMaps = layers.flatMap((layer) => ('values' in layer ? [layer.values] : []))
-  const setEntries = listSetEntries(body)
-  const setOptions = setEntries.map(convertSetEntry)
-  const { values, notes: setNotes } = applySetOptions(mergeValuesFiles(valuesMaps), setOptions)
-
-  const chart = readTextArgument(body, 'chart', file, usedVariables)
+  const chartName = readTextArgument(body, 'chart', file, usedVariables)
   const version = readTextArgument(body, 'version', file, usedVariables)
   const name = readTextArgument(body, 'name', file, usedVariables)
   const namespace = readTextArgument(body, 'namespace', file, usedVariables)
   const repository = readTextArgument(body, 'repository', file, usedVariables)
-  const unevaluatedLines = listExpressionLines([name, namespace, version, valuesItems, listOtherInputs(body)])
+  const unevaluatedExpressions = [
+    ...listExpressionLines([name, namespace, version]),
+    ...listExpressionLines(releaseValues.listItems),
+    ...listExpressionLines(listSetArgumentsAndBlocks(body)),
+  ]
 
   return {
     ok: true,
     kind: 'terraform',
     title: `Terraform helm_release ${label}`.trim(),
-    values,
+    values: releaseValues.mergedValues,
     valuesText: lastHeredoc?.text ?? null,
-    chart: { name: chart, version, repository, versionSource: t`version of the helm_release` },
-    installer: describeInstaller(body),
-    definition: { format: 'hcl', type, label, body, text, line: span.firstLine },
+    chart: { name: chartName, version, repository, versionSource: t`version of the helm_release` },
+    installer: readInstallerSettings(body),
+    definition: { format: 'hcl', type, label, body, text: file.text, line: span.firstLine },
     release: toNameAndNamespace(name, namespace),
-    valuesOrigin: lastHeredoc && locateHeredoc(lastHeredoc, file),
-    locateNonYamlValue: createHclLocator(
-      text,
-      toListOfOneOrMany(valuesArgument).filter(isObject),
-      setEntries,
-    ),
+    valuesOrigin: lastHeredoc ? locateHeredoc(lastHeredoc, file) : null,
+    locateNonYamlValue: createHclLocator(file.text, body),
     notes: [
-      ...valuesList.notes,
-      ...noteUnknownInputs(body),
-      ...noteUsedVariables(usedVariables),
-      ...setNotes,
+      ...valuesNotes,
+      ...listUnknownInputNotes(body),
+      ...listUsedVariableNotes(usedVariables),
+      ...releaseValues.setNotes,
     ],
-    document: { text, linesBefore: 0 },
+    document: { text: file.text, linesBefore: 0 },
     unmergedInputs: {
       ...span,
       ...iteration,
       tool: 'terraform',
       layers,
-      setOptions,
-      unevaluatedExpressions: unevaluatedLines,
+      setOptions: releaseValues.setOptions,
+      unevaluatedExpressions,
     },
   }
+}
+
+function readReleaseValues(
+  { body, heredocs }: ReleaseBlock,
+  file: TerraformFile,
+  usedVariables: Set<string>,
+): ReleaseValues | ImportFailure {
+  const valuesArgument = resolveWholeValueReferences(
+    body.attributes['values'] ?? [],
+    file.getVariablesAndLocals,
+    usedVariables,
+  )
+  const listItems = toListOfOneOrMany(valuesArgument)
+  const valuesList = readTerraformValuesList(listItems, heredocs, file)
+  if (!valuesList.ok) return valuesList
+
+  const inlineValues = valuesList.layers.filter((layer) => 'values' in layer).map((layer) => layer.values)
+  const setOptions = listSetEntries(body).map(convertSetEntry)
+  const { values: mergedValues, notes: setNotes } = applySetOptions(
+    mergeValuesFiles(inlineValues),
+    setOptions,
+  )
+  return { ok: true, mergedValues, listItems, valuesList, setOptions, setNotes }
 }
 
 /** Reads an argument with its known variables filled in, and adds their names to `usedVariables`. */
@@ -113,87 +141,98 @@ function readTextArgument(
 ): string | null {
   const writtenText = readNonEmptyText(body.attributes, [argumentName])
   if (writtenText === null || !writtenText.includes('${')) return writtenText
-  const { text, names } = fillTerraformVariables(writtenText, file.getDefaults())
+  const { text, names } = fillTerraformVariables(writtenText, file.getVariablesAndLocals())
   for (const name of names) usedVariables.add(name)
   return text
 }
 
 /** Lists what can change a release besides its names and `values`: `set`, its variants, and nested blocks. */
-const listOtherInputs = ({ attributes, blocks }: Body): readonly unknown[] => [
-  ...setArgumentNames.map((name) => attributes[name]),
-  ...blocks.filter((block) => block.name !== 'lifecycle'),
-]
+function listSetArgumentsAndBlocks({ attributes, blocks }: Body): readonly unknown[] {
+  const setArguments = setArgumentNames.map((name) => attributes[name])
+  return [...setArguments, ...blocks.filter((block) => block.name !== 'lifecycle')]
+}
 
-/** Lists the lines with `${` or `%{` in all strings of a value, however deeply they are nested. */
+/** Lists the lines that have an expression, in all strings of a value, however deeply they are nested. */
 function listExpressionLines(value: unknown): readonly string[] {
-  if (typeof value === 'string') return value.split('\n').filter((line) => /[$%]\{/.test(line))
+  if (typeof value === 'string') return value.split('\n').filter((line) => expressionStartPattern.test(line))
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(listExpressionLines) : []
 }
 
 /** An expression counts as enabled, because it may be true. */
 const mayBeEnabled = (argument: Json | undefined): boolean => (argument ?? false) !== false
 
-function describeInstaller({ attributes, blocks }: Body): InstalledBy {
+function readInstallerSettings({ attributes, blocks }: Body): InstalledBy {
   const preventsDestroy = blocks.some(
     ({ name, body }) => name === 'lifecycle' && mayBeEnabled(body.attributes['prevent_destroy']),
   )
+  const rollsBackOnFailure = mayBeEnabled(attributes['atomic'])
   return {
     tool: 'terraform',
-    ...(mayBeEnabled(attributes['atomic']) && { isAutomatic: true }),
+    ...(rollsBackOnFailure && { isAutomatic: true }),
     ...(preventsDestroy && { isProtected: true }),
   }
 }
 
-const locateHeredoc = (heredoc: Heredoc, file: TerraformFile): TextOrigin => ({
-  text: heredoc.text,
-  valuesPath: [],
-  lineOffset: file.getLineNumber(heredoc.start) - 1,
-  columnOffset: heredoc.indent,
-})
+/** The whole heredoc consists of values, so their path in it is empty. */
+function locateHeredoc(heredoc: Heredoc, file: TerraformFile): TextOrigin {
+  const linesBeforeHeredoc = file.getLineNumber(heredoc.start) - 1
+  return { text: heredoc.text, valuesPath: [], lineOffset: linesBeforeHeredoc, columnOffset: heredoc.indent }
+}
 
 /**
  * Creates a function that finds where a setting is written: in a map of `yamlencode`, or in an entry of
- * `set`. The match with the most keys of the path (`depth`) wins, and among equals the last one.
+ * `set`. The match with the most keys of the path wins, and among equals the last one.
  */
-function createHclLocator(
-  text: string,
-  valuesMaps: readonly JsonObject[],
-  setEntries: readonly JsonObject[],
-): Locator {
+function createHclLocator(fileText: string, body: Body): Locator {
+  const yamlencodeMaps = toListOfOneOrMany(body.attributes['values'] ?? []).filter(isObject)
+  const setEntries = listSetEntries(body)
   return (path) => {
-    const matches = valuesMaps.flatMap((map) => findHclEntry(map, path) ?? [])
-    const setEntry = setEntries.findLast((entry) => setsValueWithinPath(entry, path))
-    const setMatch = setEntry && path.length > 0 ? findHclEntry(setEntry, ['name']) : null
-    if (setMatch) matches.push({ ...setMatch, depth: path.length })
+    const allMatches = [
+      ...yamlencodeMaps.map((map) => findHclEntry(map, path)),
+      findSetEntryMatch(setEntries, path),
+    ]
+    const matches = allMatches.filter((match) => match !== null)
     const bestMatch = matches.toSorted((a, b) => a.depth - b.depth).at(-1)
     if (!bestMatch) return null
-    return {
-      ...indexTextPositions(text).span(bestMatch.offsets.start, bestMatch.offsets.end),
-      depth: bestMatch.depth,
-    }
+    const textSpan = indexTextPositions(fileText).span(bestMatch.offsets.start, bestMatch.offsets.end)
+    return { ...textSpan, depth: bestMatch.depth }
   }
+}
+
+/**
+ * Finds the `name` of the last entry that sets a value at or below a path. Such a match has all keys of the
+ * path.
+ */
+function findSetEntryMatch(setEntries: readonly JsonObject[], path: Path): ReturnType<typeof findHclEntry> {
+  if (path.length === 0) return null
+  const setEntry = setEntries.findLast((entry) => setsValueWithinPath(entry, path))
+  if (!setEntry) return null
+  const nameMatch = findHclEntry(setEntry, ['name'])
+  return nameMatch ? { ...nameMatch, depth: path.length } : null
 }
 
 /** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */
 function setsValueWithinPath(setEntry: JsonObject, path: Path): boolean {
-  const [assignment] = parseSetOption(`${readNonEmptyText(setEntry, ['name'])}=`).assignments
+  // The parser only reads whole options, so the name gets an empty value.
+  const optionText = `${readNonEmptyText(setEntry, ['name'])}=`
+  const [assignment] = parseSetOption(optionText).assignments
   return path.every((key, index) => key === assignment?.pathSegments[index]?.toString())
 }
 
 /** Returns notes about the arguments and nested blocks whose effect on the release we cannot know. */
-function noteUnknownInputs({ attributes, blocks }: Body): readonly ImportNote[] {
+function listUnknownInputNotes({ attributes, blocks }: Body): readonly ImportNote[] {
   const blockNotes = blocks.flatMap((block) =>
-    block.name === 'postrender' ? [buildPostRendererNote([block.name])] : noteUnevaluatedSetBlock(block),
+    block.name === 'postrender' ? [buildPostRendererNote([block.name])] : listDynamicSetNotes(block),
   )
   const reusesValues = attributes['reuse_values'] === true && attributes['reset_values'] !== true
   return [
-    ...noteUnevaluatedSetLists(attributes),
+    ...listSetExpressionNotes(attributes),
     ...blockNotes,
     ...(reusesValues ? [buildReusedValuesNote(['reuse_values'])] : []),
   ]
 }
 
-function noteUsedVariables(names: ReadonlySet<string>): readonly ImportNote[] {
+function listUsedVariableNotes(names: ReadonlySet<string>): readonly ImportNote[] {
   if (names.size === 0) return []
   const nameList = [...names].join(', ')
   return [

@@ -5,11 +5,17 @@ import { readNonEmptyText } from './found-release.ts'
 import type { Body, HclBlock } from './hcl.ts'
 import type { SetOption } from './helm-set.ts'
 import type { ImportNote } from './result.ts'
-import { buildSetOption, stringifyValue } from './set-options.ts'
-import { noteUnevaluatedValues } from './terraform-values.ts'
+import { buildSetOption, formatSetList, stringifyValue } from './set-options.ts'
+import { createUnevaluatedValuesNote } from './terraform-values.ts'
 
 // Reads `set` and its variants in a `helm_release` of Terraform. Each of their entries, such as
-// `{ name = "a.b", value = 1 }`, becomes a `--set` option of Helm.
+// `{ name = "a.b", value = 1 }`, becomes a `--set` option of Helm. Our HCL parser has turned each expression
+// that it cannot evaluate into a string, such as `${var.settings}`.
+
+/** Matches an expression that is only a reference, such as `${set.value.name}`. */
+const soleReferencePattern = /^\$\{(?<reference>.*)\}$/
+/** Matches `value.name`. */
+const dottedPathPattern = /^[\w.]+$/
 
 /**
  * `set` and its variants, in the order in which the provider applies them. Source:
@@ -32,55 +38,77 @@ export const listSetEntries = ({ attributes, blocks }: Body): readonly JsonObjec
 /** Returns the entries that a `dynamic` block stands for, or null if only Terraform can evaluate them. */
 function expandDynamicBlock({ label, body }: HclBlock): readonly JsonObject[] | null {
   const collection = body.attributes['for_each']
-  const content = body.blocks.find(({ name }) => name === 'content')
-  if (typeof collection !== 'object' || collection === null || !content) return null
+  const isLiteralCollection = typeof collection === 'object' && collection !== null
+  const contentBlock = body.blocks.find(({ name }) => name === 'content')
+  if (!isLiteralCollection || !contentBlock) return null
+  // In `dynamic "set"`, the item of the loop is called `set`.
+  const itemName = label ?? ''
   return Object.entries(collection).map(([key, value]: [string, Json]) =>
-    Object.fromEntries(
-      Object.entries(content.body.attributes).map(([name, expression]) => [
-        name,
-        resolveItemReference(expression, label ?? '', { key, value }) ?? expression,
-      ]),
-    ),
+    fillItemIntoEntry(contentBlock.body.attributes, itemName, { key, value }),
   )
 }
 
 /**
- * Returns the part of a loop's item that an expression refers to, if any. In `dynamic "set"`, the item is
- * called `set`, as in `${set.value.name}`.
+ * Replaces references such as `${set.value.name}` with that part of the item. Other values stay as they are.
  */
-function resolveItemReference(expression: Json, itemName: string, item: JsonObject): Json | undefined {
-  if (typeof expression !== 'string') return undefined
-  const referencePattern = new RegExp(`^\\$\\{${itemName}\\.(?<path>[\\w.]+)\\}$`)
-  const path = referencePattern.exec(expression)?.groups?.['path']
-  return path === undefined ? undefined : getAtPath(item, path.split('.'))
+function fillItemIntoEntry(entry: JsonObject, itemName: string, item: JsonObject): JsonObject {
+  const fields = Object.entries(entry).map(([fieldName, writtenValue]): [string, Json] => [
+    fieldName,
+    resolveItemReference(writtenValue, itemName, item) ?? writtenValue,
+  ])
+  return Object.fromEntries(fields)
 }
 
-/** Converts an entry to the option that Helm gets for it. */
+/** Returns the part of a loop's item that a value refers to, or undefined if it is no such reference. */
+function resolveItemReference(writtenValue: Json, itemName: string, item: JsonObject): Json | undefined {
+  if (typeof writtenValue !== 'string') return undefined
+  const reference = soleReferencePattern.exec(writtenValue)?.groups?.['reference']
+  const itemPrefix = `${itemName}.`
+  if (!reference?.startsWith(itemPrefix)) return undefined
+  const dottedPath = reference.slice(itemPrefix.length)
+  return dottedPathPattern.test(dottedPath) ? getAtPath(item, dottedPath.split('.')) : undefined
+}
+
+/**
+ * Converts an entry to the option that Helm gets for it. The kind `auto` is a plain `--set`, for which Helm
+ * infers the type.
+ */
 export function convertSetEntry(entry: JsonObject): SetOption {
   const name = readNonEmptyText(entry, ['name']) ?? ''
   const value = entry['value'] ?? ''
   if (Array.isArray(value))
-    return { kind: 'auto', text: `${name}={${(value as readonly Json[]).map(String).join(',')}}` }
-  if (entry['type'] === 'literal' && typeof value === 'string') {
-    // For this type, the provider reads the value as YAML, and does not split the name at its dots.
-    const parsed = parseYaml(value)
-    if (parsed.ok) return { kind: 'json', text: JSON.stringify({ [name]: parsed.value }) }
-  }
+    return { kind: 'auto', text: `${name}=${formatSetList(value as readonly Json[])}` }
+  if (entry['type'] === 'literal' && typeof value === 'string') return convertLiteralEntry(name, value)
   return buildSetOption(name, value, entry['type'] === 'string' ? 'string' : 'auto')
 }
 
+/**
+ * For the type `literal`, the provider reads the value as YAML, and does not split the name at its dots. We
+ * treat invalid YAML as a plain `--set`.
+ */
+function convertLiteralEntry(name: string, valueText: string): SetOption {
+  const parsed = parseYaml(valueText)
+  if (!parsed.ok) return buildSetOption(name, valueText, 'auto')
+  return { kind: 'json', text: JSON.stringify({ [name]: parsed.value }) }
+}
+
 /** Returns a note for each expression that stands for entries, as in `set = var.settings`. */
-export const noteUnevaluatedSetLists = (attributes: JsonObject): readonly ImportNote[] =>
-  setArgumentNames.flatMap((argumentName) =>
-    toListOfOneOrMany(attributes[argumentName])
-      .filter((item) => typeof item === 'string')
-      .map((expression) => noteUnevaluatedValues([argumentName], expression)),
-  )
+export function listSetExpressionNotes(attributes: JsonObject): readonly ImportNote[] {
+  return setArgumentNames.flatMap((argumentName) => {
+    const unevaluatedExpressions = toListOfOneOrMany(attributes[argumentName]).filter(
+      (item) => typeof item === 'string',
+    )
+    return unevaluatedExpressions.map((expression) =>
+      createUnevaluatedValuesNote({ path: [argumentName], expression }),
+    )
+  })
+}
 
 /** Returns a note if a block is a `dynamic "set"` or a variant, and only Terraform can evaluate its loop. */
-export function noteUnevaluatedSetBlock(block: HclBlock): readonly ImportNote[] {
+export function listDynamicSetNotes(block: HclBlock): readonly ImportNote[] {
   const label = block.label ?? ''
   const isDynamicSet = block.name === 'dynamic' && setArgumentNames.includes(label)
   if (!isDynamicSet || expandDynamicBlock(block) !== null) return []
-  return [noteUnevaluatedValues([label], stringifyValue(block.body.attributes['for_each'] ?? ''))]
+  const expression = stringifyValue(block.body.attributes['for_each'] ?? '')
+  return [createUnevaluatedValuesNote({ path: [label], expression })]
 }

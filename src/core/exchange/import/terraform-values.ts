@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import type { ValuesLayerSource } from './found-release.ts'
 import {
@@ -20,69 +20,102 @@ export interface TerraformFile {
   readonly lineCount: number
   /** Returns the line, from 1, of an offset in the text. */
   readonly getLineNumber: (offset: number) => number
-  /** Returns the values of the file's variables and locals. */
-  readonly getDefaults: () => TerraformValuesByName
+  readonly getVariablesAndLocals: () => TerraformValuesByName
 }
 
-interface ValuesList {
+export interface TerraformValuesList {
   readonly ok: true
   /** The values or the file of each item, in the order in which Helm merges them. */
   readonly layers: readonly ValuesLayerSource[]
   readonly notes: readonly ImportNote[]
-  /** The heredoc of the last item that is a YAML text. Null if that item is a quoted string. */
+  /**
+   * The heredoc of the last item that is a YAML text. It becomes the release's text of the values, in which
+   * findings are located. Null if there is no such item, or it is a quoted string.
+   */
   readonly lastHeredoc: Heredoc | null
 }
+
+/** Matches a string that is only an expression, such as `${var.values}`. */
+const soleExpressionPattern = /^\$\{.*\}$/
+/** Matches `${file("a.yaml")}`, `${file(var.path)}` and the start of `${templatefile("a.yaml", …)}`. */
+const fileCallPattern = /^\$\{(?:template)?file\( ?(?:"(?<path>[^"]*)"|(?<variable>[\w.-]+)) ?(?:\)\}$|,)/
+
+const maxShownExpressionLength = 100
 
 /** Reads the items of `values`. Each is a map, a YAML text or an expression. Fails on invalid YAML. */
 export function readTerraformValuesList(
   items: readonly Json[],
   heredocs: readonly Heredoc[],
   file: TerraformFile,
-): ValuesList | ImportFailure {
+): TerraformValuesList | ImportFailure {
   const layers: ValuesLayerSource[] = []
   const notes: ImportNote[] = []
   let lastHeredoc: Heredoc | null = null
   for (const [index, item] of items.entries()) {
     if (item === null) continue
+    const isYamlText = typeof item === 'string' && !soleExpressionPattern.test(item)
     if (isObject(item)) {
       layers.push({ values: item })
-    } else if (typeof item === 'string' && !isExpression(item)) {
-      lastHeredoc = heredocs.find((heredoc) => heredoc.text === item) ?? null
-      const parsed = readTemplatedValues(item)
-      if (!parsed.ok) {
-        const line = file.getLineNumber(lastHeredoc?.start ?? 0) + parsed.line - 1
-        return createImportFailure('unreadable', t`The text in values: ${getYamlErrorReason(parsed)}`, line)
-      }
+    } else if (isYamlText) {
+      const itemHeredoc = heredocs.find((heredoc) => heredoc.text === item) ?? null
+      const parsed = parseYamlItem(item, itemHeredoc, file)
+      if (!parsed.ok) return parsed
       layers.push({ values: parsed.values })
+      lastHeredoc = itemHeredoc
     } else {
       const expression = typeof item === 'string' ? item : JSON.stringify(item)
-      const note = noteUnevaluatedValues(['values', String(index)], expression)
+      const note = createUnevaluatedValuesNote({ path: ['values', String(index)], expression })
       notes.push(note)
-      const filePath = findFileCallPath(expression)
-      if (filePath !== null)
-        layers.push({
-          file: fillTerraformVariables(filePath, file.getDefaults()).text,
-          missingFileNote: note,
-        })
+      const filePath = findFileCallPath(expression, file)
+      if (filePath !== null) layers.push({ file: filePath, missingFileNote: note })
     }
   }
   return { ok: true, layers, notes, lastHeredoc }
 }
 
-const isExpression = (text: string): boolean => /^\$\{.*\}$/.test(text)
-
-/** Matches `${file("a.yaml")}`, `${file(var.path)}` and the start of `${templatefile("a.yaml", …)}`. */
-const fileCallPattern = /^\$\{(?:template)?file\( ?(?:"(?<path>[^"]*)"|(?<variable>[\w.-]+)) ?(?:\)\}$|,)/
-
-/** Returns the path in a call of `file` or `templatefile`, or null for other expressions. */
-function findFileCallPath(expression: string): string | null {
-  const { path, variable } = fileCallPattern.exec(expression)?.groups ?? {}
-  if (path !== undefined) return path
-  return variable === undefined ? null : `\${${variable}}`
+/**
+ * Parses an item that is a YAML text. For a heredoc, a failure has the line of the error in the Terraform
+ * file.
+ */
+function parseYamlItem(
+  yamlText: string,
+  heredoc: Heredoc | null,
+  file: TerraformFile,
+): { readonly ok: true; readonly values: JsonObject } | ImportFailure {
+  const parsed = readTemplatedValues(yamlText)
+  if (parsed.ok) return parsed
+  const linesBeforeText = file.getLineNumber(heredoc?.start ?? 0) - 1
+  return createImportFailure(
+    'unreadable',
+    t`The text in values: ${getYamlErrorReason(parsed)}`,
+    linesBeforeText + parsed.line,
+  )
 }
 
-/** Creates a note that values are missing, because only Terraform can evaluate their expression. */
-export function noteUnevaluatedValues(path: Path, expression: string): ImportNote {
-  const message = t`Terraform reads these values from ${expression.slice(0, 100)}. Provide that text, or the output of "helm get values RELEASE".`
+/**
+ * Returns the path in a call of `file` or `templatefile`, with known variables filled in. Returns null for
+ * other expressions.
+ */
+function findFileCallPath(expression: string, file: TerraformFile): string | null {
+  const call = fileCallPattern.exec(expression)
+  if (!call) return null
+  const { path, variable = '' } = call.groups ?? {}
+  const writtenPath = path ?? `\${${variable}}`
+  return fillTerraformVariables(writtenPath, file.getVariablesAndLocals()).text
+}
+
+/**
+ * Creates a note that values are missing, because only Terraform can evaluate the expression at a path of the
+ * block.
+ */
+export function createUnevaluatedValuesNote({
+  path,
+  expression,
+}: {
+  readonly path: Path
+  readonly expression: string
+}): ImportNote {
+  const shownExpression = expression.slice(0, maxShownExpressionLength)
+  const message = t`Terraform reads these values from ${shownExpression}. Provide that text, or the output of "helm get values RELEASE".`
   return createMissingValuesNote(message, path)
 }

@@ -7,70 +7,33 @@ import { isVclusterChart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { stringifyValue } from './set-options.ts'
 import { type TerraformValuesByName, collectVariablesAndLocals } from './terraform-defaults.ts'
-import { expandBlockInstances, createTerraformScope } from './terraform-each.ts'
+import { expandBlockInstances } from './terraform-each.ts'
+import { createTerraformScope } from './terraform-scope.ts'
 import { findTerraformObjectReleases } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
 import type { TerraformFile } from './terraform-values.ts'
 import { mapHclAttributes } from './hcl-positions.ts'
 
-// Finds the blocks of a Terraform file that install a Helm chart, without running Terraform.
+// Finds the blocks of a Terraform file that install a Helm chart, without running Terraform. The parser calls
+// the arguments of a block its `attributes`.
 
 export interface TerraformOptions extends Pick<ImportOptions, 'path' | 'objectsFromOtherFiles'> {
-  /** The arguments with which the module of the text is called. */
+  /** If the file belongs to a module: the values that the module's caller gives to its variables. */
   readonly inputs?: JsonObject
   /**
-   * Whether to return a release for each item of `for_each` or `count`. Its values must not be written back
-   * to the block.
+   * Whether to return a release for each item of `for_each` or `count`. These releases have their item filled
+   * in, so they are only fit for reading, not for writing values back to the file.
    */
   readonly expandsLoops?: boolean
 }
 
 type TerraformResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
 
-/**
- * Returns the releases in `helm_release` resources, and in modules and Terragrunt inputs that pass a chart to
- * one. Values that Terraform reads from elsewhere get a note. The list is empty for any other text. Source:
- * docs/resources/release.md of hashicorp/terraform-provider-helm, at v2.17 and v3.1.
- */
-export function readTerraform(text: string, options: TerraformOptions = {}): TerraformResult {
-  const file = createTerraformFile(text, options)
-  const releases: FoundRelease[] = []
-  // A broken release of another chart is reported only if the file has no readable release.
-  let firstFailure: ImportFailure | null = null
-  for (const header of findBlockHeaders(text)) {
-    const block = parseReleaseBlock(header, file)
-    if (!block) {
-      // An unreadable module may have nothing to do with Helm.
-      if (header.type === 'module') continue
-      firstFailure ??= reportUnreadableBlock(file.getLineNumber(header.startOffset))
-      if (mayInstallVcluster(header, text)) return firstFailure
-      continue
-    }
-    const instances = options.expandsLoops ? expandLoop(block, file, options) : [markAsWithoutLoop(block)]
-    for (const instance of instances.flatMap(toHelmReleaseBlocks)) {
-      const result = buildTerraformRelease(instance, file)
-      if (result.ok) releases.push(result)
-      else if (mayInstallVcluster(header, text)) return result
-      else firstFailure ??= result
-    }
-  }
-  const allReleases = [...releases, ...findTerraformObjectReleases(text, options, file.getDefaults)]
-  if (allReleases.length > 0) return { ok: true, releases: allReleases }
-  return firstFailure ?? readBareArguments(file)
-}
-
-function createTerraformFile(
-  text: string,
-  { path, objectsFromOtherFiles: otherFiles = [], inputs = {} }: TerraformOptions,
-): TerraformFile {
-  const { lineStarts } = indexTextPositions(text)
-  let cachedDefaults: TerraformValuesByName | null = null
-  return {
-    text,
-    lineCount: lineStarts.length,
-    getLineNumber: (offset) => findLineIndex(lineStarts, offset) + 1,
-    getDefaults: () => (cachedDefaults ??= collectVariablesAndLocals(text, path, otherFiles, inputs)),
-  }
+interface BlockResults {
+  readonly ok: true
+  readonly releases: readonly FoundRelease[]
+  /** The failure of the first broken block that installs another chart than vCluster. */
+  readonly otherChartFailure: ImportFailure | null
 }
 
 /** The start of a block, up to its opening brace: `resource "helm_release" "LABEL" {`. */
@@ -79,22 +42,81 @@ interface BlockHeader extends Pick<ReleaseBlock, 'type' | 'label'> {
   readonly bodyOffset: number
 }
 
-const helmKeywords = /resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?/.source
-/** Terragrunt's `inputs = {` passes arguments to a module, so it counts as one. */
-const moduleKeywords = /(?<moduleKeyword>module|inputs(?=[ \t]*=))/.source
-const equalsSignOrLabel = /[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?/.source
+/** The data source `helm_template` is treated like the resource `helm_release`. */
+const helmKeywordsSource = /resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?/.source
+/** Terragrunt's `inputs = {` passes arguments to a module, so it is treated like one. */
+const moduleKeywordSource = /(?<moduleKeyword>module|inputs(?=[ \t]*=))/.source
+const equalsSignOrLabelSource = /[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?/.source
+/** Matches `resource "helm_release" "a" {`, `data "helm_template" "a" {`, `module "a" {` and `inputs = {`. */
 const blockHeaderPattern = new RegExp(
-  String.raw`^[ \t]*(?:${helmKeywords}|${moduleKeywords})(?:${equalsSignOrLabel})[ \t]*\{`,
+  String.raw`^[ \t]*(?:${helmKeywordsSource}|${moduleKeywordSource})(?:${equalsSignOrLabelSource})[ \t]*\{`,
   'gm',
 )
 
-const findBlockHeaders = (text: string): readonly BlockHeader[] =>
-  Array.from(blankHclBlockComments(text).matchAll(blockHeaderPattern), (match) => ({
+/** Matches `chart =`, and the name after it unless that contains an expression. */
+const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?/m
+/** How many characters of a block are searched for its `chart` argument. */
+const maxChartSearchLength = 2000
+
+/**
+ * Returns the releases in `helm_release` resources, and in modules and Terragrunt inputs that pass a chart to
+ * one. Values that Terraform reads from elsewhere get a note. The list is empty for any other text. Source:
+ * docs/resources/release.md of hashicorp/terraform-provider-helm, at v2.17 and v3.1.
+ */
+export function readTerraform(text: string, options: TerraformOptions = {}): TerraformResult {
+  const file = createTerraformFile(text, options)
+  const blockResults = readReleaseBlocks(file, options)
+  if (!blockResults.ok) return blockResults
+  const manifestReleases = findTerraformObjectReleases(text, options, file.getVariablesAndLocals)
+  const releases = [...blockResults.releases, ...manifestReleases]
+  if (releases.length > 0) return { ok: true, releases }
+  return blockResults.otherChartFailure ?? readBareArguments(file)
+}
+
+function createTerraformFile(
+  text: string,
+  { path, objectsFromOtherFiles = [], inputs = {} }: TerraformOptions,
+): TerraformFile {
+  const { lineStarts } = indexTextPositions(text)
+  let cachedVariables: TerraformValuesByName | null = null
+  return {
+    text,
+    lineCount: lineStarts.length,
+    getLineNumber: (offset) => findLineIndex(lineStarts, offset) + 1,
+    getVariablesAndLocals: () =>
+      (cachedVariables ??= collectVariablesAndLocals(text, path, objectsFromOtherFiles, inputs)),
+  }
+}
+
+/** Reads all blocks that install a chart. It fails only if a broken block may install vCluster. */
+function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): BlockResults | ImportFailure {
+  const releases: FoundRelease[] = []
+  let otherChartFailure: ImportFailure | null = null
+  for (const header of findBlockHeaders(file.text)) {
+    const block = parseReleaseBlock(header, file)
+    // An unreadable module may have nothing to do with Helm.
+    if (!block && header.type === 'module') continue
+    // For invalid HCL, the failure of an earlier block takes precedence.
+    const results: readonly (FoundRelease | ImportFailure)[] = block
+      ? buildBlockReleases(block, file, options)
+      : [otherChartFailure ?? createInvalidHclFailure(header, file)]
+    for (const result of results) {
+      if (result.ok) releases.push(result)
+      else if (mayInstallVcluster(header, file.text)) return result
+      else otherChartFailure ??= result
+    }
+  }
+  return { ok: true, releases, otherChartFailure }
+}
+
+function findBlockHeaders(text: string): readonly BlockHeader[] {
+  return Array.from(blankHclBlockComments(text).matchAll(blockHeaderPattern), (match) => ({
     type: match.groups?.['moduleKeyword'] === undefined ? 'helm_release' : 'module',
     label: match.groups?.['label'] ?? '',
     startOffset: match.index,
     bodyOffset: match.index + match[0].length,
   }))
+}
 
 /** Returns null if the body of the block is not valid HCL. */
 function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlock | null {
@@ -105,6 +127,7 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
     label: header.label,
     body: parsedBody.body,
     heredocs: parsedBody.heredocs,
+    // A span counts lines from 0.
     span: {
       firstLine: file.getLineNumber(header.startOffset) - 1,
       lastLine: file.getLineNumber(parsedBody.end) - 1,
@@ -112,20 +135,13 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
   }
 }
 
-const reportUnreadableBlock = (line: number): ImportFailure =>
-  createImportFailure(
-    'unreadable',
-    t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`,
-    line,
-  )
-
-/** How many characters of a block are searched for its `chart` argument. */
-const maxChartSearchLength = 2000
-/** Matches `chart =`, and the name after it unless that contains an expression. */
-const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?/m
+function createInvalidHclFailure(header: BlockHeader, file: TerraformFile): ImportFailure {
+  const message = t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`
+  return createImportFailure('unreadable', message, file.getLineNumber(header.startOffset))
+}
 
 /**
- * Returns false only for a `helm_release` that plainly names another chart. Also works for a broken block.
+ * Returns false only for a `helm_release` that plainly names another chart. It also works for a broken block.
  */
 function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): boolean {
   if (type === 'module') return true
@@ -134,56 +150,70 @@ function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): b
   return chart === undefined || isVclusterChart(chart)
 }
 
-const markAsWithoutLoop = (block: ReleaseBlock): ReleaseBlock => ({
-  ...block,
-  iteration: { loopState: 'none', loopItem: null },
-})
+function buildBlockReleases(
+  block: ReleaseBlock,
+  file: TerraformFile,
+  options: TerraformOptions,
+): readonly (FoundRelease | ImportFailure)[] {
+  const instances = options.expandsLoops ? expandLoop(block, file, options) : [ignoreLoop(block)]
+  return instances.flatMap(toHelmReleaseBlocks).map((instance) => buildTerraformRelease(instance, file))
+}
+
+/** Treats a block as a single instance, even if it has `for_each` or `count`. */
+function ignoreLoop(block: ReleaseBlock): ReleaseBlock {
+  return { ...block, iteration: { loopState: 'none', loopItem: null } }
+}
 
 /** Returns a copy of a block for each item of its `for_each` or `count`, with the item filled in. */
 function expandLoop(
   block: ReleaseBlock,
   file: TerraformFile,
-  { path = '', objectsFromOtherFiles: otherFiles = [] }: TerraformOptions,
+  { path = '', objectsFromOtherFiles = [] }: TerraformOptions,
 ): readonly ReleaseBlock[] {
-  const getScope = () => createTerraformScope(file.getDefaults(), path, otherFiles)
-  return expandBlockInstances(block.body, getScope).map(({ fill: fillInItem, ...iteration }) => ({
-    ...block,
-    body: mapArguments(block.body, fillInItem),
-    heredocs: block.heredocs.map((heredoc) => ({
-      ...heredoc,
-      text: stringifyValue(fillInItem(heredoc.text)),
-    })),
-    iteration,
-  }))
+  const getScope = () => createTerraformScope(file.getVariablesAndLocals(), path, objectsFromOtherFiles)
+  return expandBlockInstances(block.body, getScope).map(
+    ({ loopState, loopItem, resolveItemExpressions }) => ({
+      ...block,
+      body: mapAttributesDeeply(block.body, resolveItemExpressions),
+      heredocs: block.heredocs.map((heredoc) => ({
+        ...heredoc,
+        text: stringifyValue(resolveItemExpressions(heredoc.text)),
+      })),
+      iteration: { loopState, loopItem },
+    }),
+  )
 }
 
-/** Transforms the value of each argument, also in nested blocks. */
-const mapArguments = ({ attributes, blocks }: Body, transform: (value: Json) => Json): Body => ({
-  attributes: mapHclAttributes(attributes, transform),
-  blocks: blocks.map((block) => ({ ...block, body: mapArguments(block.body, transform) })),
-})
+/** Transforms the value of each attribute, also in nested blocks. */
+function mapAttributesDeeply({ attributes, blocks }: Body, transform: (value: Json) => Json): Body {
+  return {
+    attributes: mapHclAttributes(attributes, transform),
+    blocks: blocks.map((block) => ({ ...block, body: mapAttributesDeeply(block.body, transform) })),
+  }
+}
 
 /**
- * Turns a module into one block for each vCluster chart in its arguments. A `helm_release` stays as it is.
+ * Turns a module into one block for each vCluster chart in its attributes. A `helm_release` stays as it is.
  */
 function toHelmReleaseBlocks(block: ReleaseBlock): readonly ReleaseBlock[] {
   if (block.type === 'helm_release') return [block]
-  return findChartArguments(block.body.attributes).map((body) => ({ ...block, body }))
+  return findHelmReleaseBodies(block.body.attributes).map((body) => ({ ...block, body }))
 }
 
 /**
- * Finds the maps that name the vCluster chart in the arguments of a module, and renames their fields to those
- * of `helm_release`.
+ * Searches a value for maps that name the vCluster chart, and returns each as the body of a `helm_release`. A
+ * module may say `chart_name` and `chart_version` instead of `chart` and `version`.
+ * @param parentMap the map that directly contains the value; empty for the item of a list
  */
-function findChartArguments(value: Json, parentMap: JsonObject = {}): readonly Body[] {
-  if (typeof value !== 'object' || value === null) return []
-  const map = isObject(value) ? value : {}
-  const chart = readNonEmptyText(map, ['chart']) ?? readNonEmptyText(map, ['chart_name'])
-  if (chart === null || !isVclusterChart(chart))
-    return Object.values(value).flatMap((item: Json) => findChartArguments(item, map))
-  const version = map['version'] ?? map['chart_version'] ?? null
+function findHelmReleaseBodies(value: Json, parentMap: JsonObject = {}): readonly Body[] {
+  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((item) => findHelmReleaseBodies(item))
+  if (!isObject(value)) return []
+  const chart = readNonEmptyText(value, ['chart']) ?? readNonEmptyText(value, ['chart_name'])
+  const namesVclusterChart = chart !== null && isVclusterChart(chart)
+  if (!namesVclusterChart) return Object.values(value).flatMap((child) => findHelmReleaseBodies(child, value))
+  const version = value['version'] ?? value['chart_version'] ?? null
   // In terraform-module/release/helm, the values are next to the map with the chart.
-  return [{ attributes: { ...parentMap, ...map, chart, version }, blocks: [] }]
+  return [{ attributes: { ...parentMap, ...value, chart, version }, blocks: [] }]
 }
 
 /** Reads a text that has only the arguments of a `helm_release`, copied without the block around them. */

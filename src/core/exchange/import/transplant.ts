@@ -1,102 +1,177 @@
 import { isBlankLine } from '../../text/paste/paste-repair.ts'
 import type { TextOrigin } from './embedded-text.ts'
 
-// Values are often embedded in a larger text, such as a block of a HelmRelease. This file applies an edit of
-// the embedded text to the larger one, and touches only the lines that changed.
+// Values are often a text that is embedded in a file, such as an indented block of a HelmRelease. This module
+// applies an edit of the embedded text to the file, and touches only the lines that changed.
 
-/** A line, and its own line break: empty at the end of a text without one. */
-interface Line {
+interface FileLine {
   readonly text: string
-  readonly end: string
-}
-
-const splitLinesWithBreaks = (text: string): readonly Line[] =>
-  [...text.matchAll(/([^\r\n]*)(\r\n|\r|\n|$)/g)]
-    .filter(({ 0: match }) => match !== '')
-    .map(({ 1: line = '', 2: end = '' }) => ({ text: line, end }))
-
-/** Returns the number of equal items at the start of two lists. */
-function countCommonPrefix(a: readonly string[], b: readonly string[]): number {
-  const maxLength = Math.min(a.length, b.length)
-  let length = 0
-  while (length < maxLength && a[length] === b[length]) length++
-  return length
+  /** Empty for a last line without a line break, and for a new line that has none yet. */
+  readonly lineBreak: string
 }
 
 /**
- * Writes the changed lines of an embedded text into the text around it (`input`). All other lines keep their
- * line breaks, trailing spaces and indentation. `line` and `column` are the offset of the embedded text in
- * the input. Returns null if the lines to change do not appear literally, for example because they are
- * quoted, folded or encoded.
+ * The difference between two versions of the embedded text. The lines before the start and from each end on
+ * are the same in both.
+ */
+interface LineChange {
+  readonly oldLines: readonly string[]
+  readonly newLines: readonly string[]
+  readonly startIndex: number
+  readonly oldEndIndex: number
+  readonly newEndIndex: number
+}
+
+/** Relates the lines of the embedded text, by their index, to the lines of the file. */
+interface Embedding {
+  readonly getFileLine: (embeddedIndex: number) => FileLine | undefined
+  /** Returns what the file has before an embedded line, which is usually the indentation. */
+  readonly getPrefix: (embeddedIndex: number) => string
+}
+
+const lineBreakPattern = /\r\n?|\n/
+const lineWithBreakPattern = /(?<text>[^\r\n]*)(?<lineBreak>\r\n|\r|\n|$)/g
+const yamlDocumentMarker = '---'
+
+/**
+ * Returns the file with a new version of its embedded text. All unchanged lines keep their line breaks,
+ * trailing spaces and indentation. Returns null if the lines to change do not appear literally in the file,
+ * for example because they are quoted, folded or encoded.
+ * @param origin the old embedded text, and where it is in the file
  */
 export function replaceEmbeddedText(
-  input: string,
-  { text, lineOffset, columnOffset }: TextOrigin,
-  changed: string,
+  fileText: string,
+  origin: TextOrigin,
+  newEmbeddedText: string,
 ): string | null {
-  const oldLines = text.split(/\r\n?|\n/)
-  const newLines = changed.split(/\r\n?|\n/)
-  // Only the old lines from `start` to `end` differ from the new ones.
-  const start = countCommonPrefix(oldLines, newLines)
-  const commonSuffixLength = countCommonPrefix(
-    oldLines.slice(start).toReversed(),
-    newLines.slice(start).toReversed(),
-  )
-  const end = oldLines.length - commonSuffixLength
-  if (start === end && oldLines.length === newLines.length) return input
+  const change = findLineChange(origin.text, newEmbeddedText)
+  const isUnchanged = change.startIndex === change.oldEndIndex && change.startIndex === change.newEndIndex
+  if (isUnchanged) return fileText
 
-  const outerLines = splitLinesWithBreaks(input)
-  const indent = ' '.repeat(columnOffset)
-  // A document may start on the line of its marker.
-  const firstPrefix = outerLines[lineOffset]?.text === `---${oldLines[0]}` ? '---' : indent
-  const getPrefix = (index: number): string => (index === 0 ? firstPrefix : indent)
-  const firstContentIndex = oldLines.findIndex((oldLine) => !isBlankLine(oldLine))
-  const lastContentIndex = oldLines.findLastIndex((oldLine) => !isBlankLine(oldLine))
-  const appearsInInput = (oldLine: string, index: number): boolean => {
-    const outerLine = outerLines[lineOffset + index]?.text ?? ''
-    // Blank lines before and after the values stand for the text that contains them.
-    const isPadding = isBlankLine(oldLine) && (index < firstContentIndex || index > lastContentIndex)
-    return (
-      isPadding ||
-      outerLine === getPrefix(index) + oldLine ||
-      (isBlankLine(oldLine) && isBlankLine(outerLine))
-    )
+  const fileLines = splitLinesWithBreaks(fileText)
+  const embedding = createEmbedding(fileLines, origin, change.oldLines)
+  if (!appearsLiterallyInFile(change, embedding)) return null
+
+  const newFileLines = [
+    ...fileLines.slice(0, origin.lineOffset + change.startIndex),
+    ...buildReplacementLines(change, embedding),
+    ...fileLines.slice(origin.lineOffset + change.oldEndIndex),
+  ]
+  const neighbourLine =
+    embedding.getFileLine(change.startIndex) ?? embedding.getFileLine(change.startIndex - 1)
+  return joinLines(newFileLines, {
+    defaultLineBreak: chooseLineBreak(neighbourLine, fileLines),
+    shouldOmitFinalBreak: fileLines.at(-1)?.lineBreak === '',
+  })
+}
+
+function findLineChange(oldText: string, newText: string): LineChange {
+  const oldLines = oldText.split(lineBreakPattern)
+  const newLines = newText.split(lineBreakPattern)
+  const startIndex = countEqualLeadingLines(oldLines, newLines)
+  const equalTrailingCount = countEqualLeadingLines(
+    oldLines.slice(startIndex).toReversed(),
+    newLines.slice(startIndex).toReversed(),
+  )
+  return {
+    oldLines,
+    newLines,
+    startIndex,
+    oldEndIndex: oldLines.length - equalTrailingCount,
+    newEndIndex: newLines.length - equalTrailingCount,
   }
-  // One more line on each side is checked, to confirm the place of added lines.
-  for (let index = Math.max(0, start - 1); index < Math.min(oldLines.length, end + 1); index++)
-    if (!appearsInInput(oldLines[index] ?? '', index)) return null
+}
 
-  // A line that is unchanged within the range is taken from the input, with its own line break.
-  let nextOldIndex = start
-  const replacement = newLines
-    .slice(start, newLines.length - commonSuffixLength)
-    .map((newLine, index): Line => {
-      const distance = oldLines.slice(nextOldIndex, end).indexOf(newLine)
-      if (distance >= 0) nextOldIndex += distance + 1
-      const originalLine = distance < 0 ? undefined : outerLines[lineOffset + nextOldIndex - 1]
-      return originalLine ?? { text: isBlankLine(newLine) ? '' : getPrefix(start + index) + newLine, end: '' }
-    })
-  const neighbour = outerLines[lineOffset + start] ?? outerLines[lineOffset + start - 1]
-  return joinLines(
-    [...outerLines.slice(0, lineOffset + start), ...replacement, ...outerLines.slice(lineOffset + end)],
-    outerLines,
-    neighbour,
-  )
+function countEqualLeadingLines(a: readonly string[], b: readonly string[]): number {
+  const maxCount = Math.min(a.length, b.length)
+  let count = 0
+  while (count < maxCount && a[count] === b[count]) count++
+  return count
+}
+
+function splitLinesWithBreaks(fileText: string): readonly FileLine[] {
+  const lines: FileLine[] = []
+  for (const match of fileText.matchAll(lineWithBreakPattern)) {
+    const { text = '', lineBreak = '' } = match.groups ?? {}
+    const isEndOfFile = text === '' && lineBreak === ''
+    if (!isEndOfFile) lines.push({ text, lineBreak })
+  }
+  return lines
+}
+
+function createEmbedding(
+  fileLines: readonly FileLine[],
+  { lineOffset, columnOffset }: TextOrigin,
+  oldLines: readonly string[],
+): Embedding {
+  const indent = ' '.repeat(columnOffset)
+  // A YAML document can start in the line of its `---`. Its first line is then all that follows the dashes.
+  const startsAfterMarker = fileLines[lineOffset]?.text === `${yamlDocumentMarker}${oldLines[0]}`
+  return {
+    getFileLine: (embeddedIndex) => fileLines[lineOffset + embeddedIndex],
+    getPrefix: (embeddedIndex) => (embeddedIndex === 0 && startsAfterMarker ? yamlDocumentMarker : indent),
+  }
 }
 
 /**
- * Joins the lines. New lines get the line break of their neighbour, and the text ends with a line break only
- * if the original did.
+ * Checks whether the file has the old lines that change. One more line on each side is checked, to confirm
+ * where added lines go.
  */
+function appearsLiterallyInFile(
+  { oldLines, startIndex, oldEndIndex }: LineChange,
+  embedding: Embedding,
+): boolean {
+  // Blank lines around the content only pad the embedded text, and the file can have anything in their place.
+  const firstContentIndex = oldLines.findIndex((line) => !isBlankLine(line))
+  const lastContentIndex = oldLines.findLastIndex((line) => !isBlankLine(line))
+  const firstCheckedIndex = Math.max(firstContentIndex, startIndex - 1, 0)
+  const lastCheckedIndex = Math.min(lastContentIndex, oldEndIndex)
+  for (let index = firstCheckedIndex; index <= lastCheckedIndex; index++) {
+    const oldLine = oldLines[index] ?? ''
+    const fileLineText = embedding.getFileLine(index)?.text ?? ''
+    const areBothBlank = isBlankLine(oldLine) && isBlankLine(fileLineText)
+    if (!areBothBlank && fileLineText !== embedding.getPrefix(index) + oldLine) return false
+  }
+  return true
+}
+
+/**
+ * Returns the lines that replace the changed range. A line that the range already had is taken from the file,
+ * with its own line break.
+ */
+function buildReplacementLines(change: LineChange, embedding: Embedding): readonly FileLine[] {
+  const oldLinesUpToEnd = change.oldLines.slice(0, change.oldEndIndex)
+  const replacementLines: FileLine[] = []
+  let searchStartIndex = change.startIndex
+  for (let newIndex = change.startIndex; newIndex < change.newEndIndex; newIndex++) {
+    const newLine = change.newLines[newIndex] ?? ''
+    const oldIndex = oldLinesUpToEnd.indexOf(newLine, searchStartIndex)
+    const isKept = oldIndex !== -1
+    if (isKept) searchStartIndex = oldIndex + 1
+    const keptLine = isKept ? embedding.getFileLine(oldIndex) : undefined
+    const indentedText = isBlankLine(newLine) ? '' : embedding.getPrefix(newIndex) + newLine
+    replacementLines.push(keptLine ?? { text: indentedText, lineBreak: '' })
+  }
+  return replacementLines
+}
+
+/** New lines get the line break of their neighbour, else the first line break of the file. */
+function chooseLineBreak(neighbourLine: FileLine | undefined, fileLines: readonly FileLine[]): string {
+  if (neighbourLine && neighbourLine.lineBreak !== '') return neighbourLine.lineBreak
+  return fileLines.find(({ lineBreak }) => lineBreak !== '')?.lineBreak ?? '\n'
+}
+
 function joinLines(
-  lines: readonly Line[],
-  originalLines: readonly Line[],
-  neighbour: Line | undefined,
+  lines: readonly FileLine[],
+  {
+    defaultLineBreak,
+    shouldOmitFinalBreak,
+  }: { readonly defaultLineBreak: string; readonly shouldOmitFinalBreak: boolean },
 ): string {
-  const defaultBreak = neighbour?.end || originalLines.find(({ end }) => end !== '')?.end || '\n'
-  const lacksFinalBreak = originalLines.at(-1)?.end === ''
-  const last = lines.length - 1
-  return lines
-    .map(({ text, end }, index) => text + (lacksFinalBreak && index === last ? '' : end || defaultBreak))
-    .join('')
+  const linesWithBreaks = lines.map(({ text, lineBreak }, index) => {
+    const isLastLine = index === lines.length - 1
+    if (isLastLine && shouldOmitFinalBreak) return text
+    return text + (lineBreak === '' ? defaultLineBreak : lineBreak)
+  })
+  return linesWithBreaks.join('')
 }

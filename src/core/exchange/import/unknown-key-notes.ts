@@ -35,7 +35,7 @@ export function listUnknownKeyNotes(
   minor: string,
 ): readonly ImportNote[] {
   const chart: TargetChart = { minor, knownSettings }
-  const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'present'
+  const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'current'
   const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
   // The walk only descends into known keys, so an unknown section gets a single note.
   const visitedKeys = walkSettingKeys(values, knownSettings, isKnown)

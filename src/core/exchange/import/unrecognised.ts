@@ -9,6 +9,18 @@ import { createImportFailure, type ImportFailure } from './result.ts'
 
 // Builds the error messages for texts in which the import finds no vCluster values.
 
+const maxShownPathLength = 200
+const maxShownKindLength = 60
+const maxShownKeyLength = 40
+const maxShownKeys = 3
+
+/** `kubectl describe` prints these two lines for a custom resource. */
+const describedApiVersionPattern = /^API Version: +\S/m
+const describedKindPattern = /^Kind: +\S/m
+const helmListHeaderPattern = /^NAME\s+NAMESPACE\s+REVISION\s/m
+/** Matches the fence of a code block, or a `cat` command. */
+const guideOrScriptPattern = /^[ \t]*(?:```|~~~|cat )/m
+
 const describeSupportedFormats = (): string =>
   t`Supported formats are a values file, a Flux HelmRelease, an Argo CD Application, Terraform, the output of "helm get values" and a Secret vc-config-*.`
 
@@ -19,67 +31,77 @@ export function explainUnrecognisedText(
   documents: readonly SourceDocument[],
   objects: readonly JsonObject[],
 ): ImportFailure {
-  return createImportFailure(
-    'unrecognised',
-    describeMissingValues(objects),
-    (documents[0]?.linesBefore ?? 0) + 1,
-  )
+  const firstLineNumber = (documents[0]?.linesBefore ?? 0) + 1
+  return createImportFailure('unrecognised', describeMissingValues(objects), firstLineNumber)
 }
 
 function describeMissingValues(objects: readonly JsonObject[]): string {
-  const [first] = objects
-  const place = objects.map((object) => findNestedSettingsPath(object)).find((path) => path !== null)
-  if (place)
-    return t`The settings of vCluster are in ${formatPath(place).slice(0, 200)}, where they are not read. Copy that part into a file of its own.`
-  if (!first) return appendSupportedFormats(t`The text contains no map of settings.`)
+  const settingsPath = objects.map((object) => findNestedSettingsPath(object)).find((path) => path !== null)
+  if (settingsPath) {
+    const shownPath = formatPath(settingsPath).slice(0, maxShownPathLength)
+    return t`The settings of vCluster are in ${shownPath}, where they are not read. Copy that part into a file of its own.`
+  }
+  const [firstObject] = objects
+  if (!firstObject) return appendSupportedFormats(t`The text contains no map of settings.`)
   if (objects.length > 1)
     return appendSupportedFormats(t`None of these ${objects.length} objects contains vCluster values.`)
-  if (isChartFile(first)) return explainChartFile(first)
-  const kind = first['kind']
-  if (typeof kind === 'string' && typeof first['apiVersion'] === 'string')
-    return appendSupportedFormats(t`This is a ${kind.slice(0, 60)}, which contains no vCluster values.`)
-  const keys = Object.keys(first)
+  if (isChartFile(firstObject)) return describeChartFile(firstObject)
+  const kind = firstObject['kind']
+  const isKubernetesObject = typeof kind === 'string' && typeof firstObject['apiVersion'] === 'string'
+  if (isKubernetesObject)
+    return appendSupportedFormats(
+      t`This is a ${kind.slice(0, maxShownKindLength)}, which contains no vCluster values.`,
+    )
+  return appendSupportedFormats(describeUnknownKeys(Object.keys(firstObject)))
+}
+
+function describeUnknownKeys(keys: readonly string[]): string {
   const keyList = keys
-    .slice(0, 3)
-    .map((key) => JSON.stringify(key.slice(0, 40)))
+    .slice(0, maxShownKeys)
+    .map((key) => JSON.stringify(key.slice(0, maxShownKeyLength)))
     .join(', ')
-  const message =
-    keys.length > 3
-      ? t`No chart version has the settings ${keyList} and more.`
-      : t`No chart version has the settings ${keyList}.`
-  return appendSupportedFormats(message)
+  return keys.length > maxShownKeys
+    ? t`No chart version has the settings ${keyList} and more.`
+    : t`No chart version has the settings ${keyList}.`
 }
 
 /**
- * Explains texts that look as if they had values, but cannot be read as they are. Returns null for other
+ * Explains the output of a wrong command, or objects without `---` between them. Returns null for other
  * texts.
  */
 export function explainUnusableOutput(documents: readonly SourceDocument[]): ImportFailure | null {
   const hasMatch = (pattern: RegExp): boolean => documents.some(({ text }) => pattern.test(text))
-  if (hasMatch(/^API Version: +\S/m) && hasMatch(/^Kind: +\S/m))
+  if (hasMatch(describedApiVersionPattern) && hasMatch(describedKindPattern))
     return createImportFailure(
       'unrecognised',
       t`"kubectl describe" changes the names of settings. Use the output of "kubectl get --output=yaml".`,
     )
-  if (hasMatch(/^NAME\s+NAMESPACE\s+REVISION\s/m))
+  if (hasMatch(helmListHeaderPattern))
     return createImportFailure(
       'unrecognised',
       t`"helm list" prints no values. Use the output of "helm get values" to check them.`,
     )
-  // In a guide or script, several objects need no separator.
-  if (hasMatch(/^[ \t]*(?:```|~~~|cat )/m)) return null
-  for (const { text, linesBefore: start } of documents) {
-    const [, secondObjectLine] = text
-      .split('\n')
-      .flatMap((line, index) => (line.startsWith('apiVersion:') ? [start + index + 1] : []))
-    if (secondObjectLine !== undefined)
-      return createImportFailure(
-        'unrecognised',
-        t`Another object begins in line ${secondObjectLine} and replaces the fields of the first one. Add a line with "---" before it.`,
-        secondObjectLine,
-      )
+  // A guide or script can show several objects without `---` between them.
+  return hasMatch(guideOrScriptPattern) ? null : explainMissingSeparator(documents)
+}
+
+function explainMissingSeparator(documents: readonly SourceDocument[]): ImportFailure | null {
+  for (const document of documents) {
+    const [, secondObjectLine] = listApiVersionLineNumbers(document)
+    if (secondObjectLine === undefined) continue
+    const message = t`Another object begins in line ${secondObjectLine} and replaces the fields of the first one. Add a line with "---" before it.`
+    return createImportFailure('unrecognised', message, secondObjectLine)
   }
   return null
+}
+
+/** Returns the lines that start with `apiVersion:`, counted from 1 in the whole text. */
+function listApiVersionLineNumbers({ text, linesBefore }: SourceDocument): readonly number[] {
+  const lineNumbers: number[] = []
+  for (const [index, line] of text.split('\n').entries()) {
+    if (line.startsWith('apiVersion:')) lineNumbers.push(linesBefore + index + 1)
+  }
+  return lineNumbers
 }
 
 /**
@@ -93,8 +115,8 @@ export function isChartFile(object: JsonObject): boolean {
   return isChartYaml || isChartLock
 }
 
-/** Tells the user where the values are instead. Those of a dependency are below its name or alias. */
-function explainChartFile(chart: JsonObject): string {
+/** Tells the user where the values are instead. The values of a dependency are below its name or alias. */
+function describeChartFile(chart: JsonObject): string {
   const vclusterDependency = asList(chart['dependencies']).find((dependency) =>
     isVclusterChart(readNonEmptyText(dependency, ['name']) ?? ''),
   )

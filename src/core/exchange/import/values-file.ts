@@ -6,14 +6,26 @@ import { mergeValuesFiles } from '../../text/values/coalesce.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
 import type { ObjectInDocument } from './read-documents.ts'
-import { unwrapSubchart } from './releases.ts'
+import type { TextOrigin } from './embedded-text.ts'
+import { unwrapSubchart } from './subchart-values.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
 import { detectValuesFormat } from './values-format.ts'
 
-// Builds the import's result for a plain values file, which has no name, namespace or chart version. The
-// `origin` of a result says where the values are: in a text with this offset, at the path `at`.
+// Builds the import's result for a plain values file, which has no name, namespace or chart version.
 
-/** Wraps values that have no surrounding object. */
+/** The YAML documents of an imported text. */
+interface PlainDocuments {
+  readonly documents: readonly SourceDocument[]
+  /** The content of each document that is a map, but not a Kubernetes object. */
+  readonly maps: readonly ObjectInDocument[]
+  /** Whether all documents are readable and none is a Kubernetes object. */
+  readonly isFile: boolean
+}
+
+/**
+ * Wraps values that have no surrounding object. The third argument gives their YAML text and its position, if
+ * they are known.
+ */
 export const createValuesRelease = (
   document: SourceDocument,
   values: JsonObject,
@@ -38,62 +50,86 @@ export const createValuesRelease = (
 export const createWholeFileRelease = (text: string, values: JsonObject): FoundRelease =>
   createValuesRelease({ text, linesBefore: 0 }, values, {
     valuesText: text,
-    valuesOrigin: { text, valuesPath: [], lineOffset: 0, columnOffset: 0 },
+    valuesOrigin: createTopLevelOrigin(text),
   })
 
-interface PlainDocuments {
-  readonly documents: readonly SourceDocument[]
-  readonly maps: readonly ObjectInDocument[]
-  /** Whether the text contains nothing but maps, so that it can be a values file. */
-  readonly isFile: boolean
-}
-
-/** Merges the documents that are values files, as Helm does. Returns null if there are none. */
+/**
+ * Merges the maps that have vCluster settings into one release, or returns null if there are none. In a
+ * values file, Helm merges all documents, so one map with vCluster settings makes all maps count.
+ */
 export function findValuesDocuments(
   text: string,
-  { documents, maps, isFile }: PlainDocuments,
-  tree: KnownSettingsTree,
+  plainDocuments: PlainDocuments,
+  knownSettings: KnownSettingsTree,
 ): FoundRelease | null {
-  // Keep maps with vCluster settings, directly or below the key of a subchart. If there is one in a values
-  // file, all its maps count.
-  const vclusterMaps = maps.filter(
-    ({ object }) => detectValuesFormat(object, tree) !== 'foreign' || unwrapSubchart(object, tree),
-  )
-  return mergeValuesDocuments(
-    text,
-    { documents, maps, isFile },
-    isFile && vclusterMaps.length > 0 ? maps : vclusterMaps,
-  )
+  const vclusterMaps = plainDocuments.maps.filter(({ object }) => hasVclusterSettings(object, knownSettings))
+  if (vclusterMaps.length === 0) return null
+  const selectedMaps = plainDocuments.isFile ? plainDocuments.maps : vclusterMaps
+  return mergeValuesDocuments(text, plainDocuments, selectedMaps)
 }
 
-/** Merges the selected maps into one values file. Returns null if none is selected. */
+/** The settings can be at the top level, or below the key of a subchart. */
+function hasVclusterSettings(map: JsonObject, knownSettings: KnownSettingsTree): boolean {
+  return detectValuesFormat(map, knownSettings) !== 'unrelated' || unwrapSubchart(map, knownSettings) !== null
+}
+
+/**
+ * Merges the selected maps into one release, as Helm merges values files. Returns null if none is selected.
+ */
 export function mergeValuesDocuments(
   text: string,
-  { documents, isFile }: PlainDocuments,
+  plainDocuments: PlainDocuments,
   selectedMaps: readonly ObjectInDocument[],
 ): FoundRelease | null {
-  const [first] = selectedMaps
-  if (!first) return null
+  const selectedDocuments = selectedMaps.map(({ document }) => document)
+  const [firstDocument] = selectedDocuments
+  if (!firstDocument) return null
+  const areAllSelected = selectedDocuments.length === plainDocuments.documents.length
+  const isTemplate = hasConvertedDocument(selectedDocuments, plainDocuments.documents)
+
+  const canKeepText = areAllSelected && !isTemplate
+  const valuesText = canKeepText ? text : joinDocuments(selectedDocuments)
+  // An origin is one continuous piece of text. Unless the values span the whole text, their first document
+  // stands for them.
+  const spansWholeText = areAllSelected && selectedDocuments.length > 1
+  const valuesOrigin = spansWholeText
+    ? createTopLevelOrigin(text)
+    : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
+
   const values = mergeValuesFiles(selectedMaps.map(({ object }) => object))
-  const usesAllDocuments = selectedMaps.length === documents.length
-  const originalTexts = new Set(documents.map((document) => document.text))
-  // The text of a map differs from its document if placeholders had to be quoted.
-  const isTemplate = selectedMaps.some(({ document }) => !originalTexts.has(document.text))
-  const valuesText =
-    usesAllDocuments && !isTemplate
-      ? text
-      : selectedMaps.map(({ document }) => trimBlankStart(document.text)).join('---\n')
-  const origin =
-    selectedMaps.length === 1 || !usesAllDocuments
-      ? { text: first.document.text, valuesPath: [], lineOffset: first.document.linesBefore, columnOffset: 0 }
-      : { text, valuesPath: [], lineOffset: 0, columnOffset: 0 }
-  const notes = isTemplate ? [noteTemplate()] : []
-  const release = createValuesRelease(first.document, values, { valuesText, valuesOrigin: origin })
-  return { ...release, notes, isValuesFile: isFile && !isTemplate }
+  return {
+    ...createValuesRelease(firstDocument, values, { valuesText, valuesOrigin }),
+    notes: isTemplate ? [createConvertedTemplateNote()] : [],
+    isValuesFile: plainDocuments.isFile && !isTemplate,
+  }
+}
+
+/**
+ * The text of a document differs from the original if it was a template whose placeholders had to be quoted.
+ */
+function hasConvertedDocument(
+  selectedDocuments: readonly SourceDocument[],
+  originalDocuments: readonly SourceDocument[],
+): boolean {
+  const originalTexts = new Set(originalDocuments.map(({ text }) => text))
+  return selectedDocuments.some(({ text }) => !originalTexts.has(text))
+}
+
+function joinDocuments(documents: readonly SourceDocument[]): string {
+  return documents.map(({ text }) => trimBlankStart(text)).join('---\n')
+}
+
+/**
+ * Describes where values are that make up a whole YAML text, which starts after some lines of the imported
+ * text.
+ */
+function createTopLevelOrigin(yamlText: string, linesBefore = 0): TextOrigin {
+  return { text: yamlText, valuesPath: [], lineOffset: linesBefore, columnOffset: 0 }
 }
 
 /** Tells the user that we changed a template to make it valid YAML, which is needed to apply edits to it. */
-const noteTemplate = (): ImportNote =>
-  createCautionNote(
+function createConvertedTemplateNote(): ImportNote {
+  return createCautionNote(
     t`Placeholders of another tool were put in quotes and its other lines commented out, so that the file is valid YAML. Undo this before that tool reads the file.`,
   )
+}

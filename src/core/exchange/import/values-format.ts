@@ -4,89 +4,122 @@ import { findChildForSegment } from '../../text/values/pattern-tree.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { isLegacyKey, legacyKeyRenames } from './legacy/legacy-format.ts'
 
-// vCluster 0.20 changed the format of its values completely. This file detects whether values have the old
-// (legacy) or the present format. `Lifetimes` is the tree of all settings since 0.20.
+// vCluster 0.20 changed the format of its values completely. This file detects whether values have the legacy
+// format from before 0.20 or the current one, and finds where a legacy key has moved. `knownSettings` is
+// always the tree of all settings since 0.20.
 
-/**
- * Returns the current path of a legacy key, or of the map that now contains its settings. Only paths that
- * `exists` accepts are considered.
- */
-export function findCurrentPathForLegacyKey(path: Path, exists: (place: Path) => boolean): Path | null {
-  const dottedPath = path.join('.')
-  const places = legacyKeyRenames.flatMap(({ from, to }) => {
-    if (from !== dottedPath && !from.startsWith(`${dottedPath}.`)) return []
-    const suffix = from.slice(dottedPath.length)
-    // `syncer.storage.size` became `….volumeClaim.size`, so `syncer.storage` is now `….volumeClaim`.
-    return to.endsWith(suffix) ? [to.slice(0, to.length - suffix.length)] : []
-  })
-  const paths = places.map((place) => place.split('.')).filter(exists)
-  // Of several paths, prefer the one with the same name.
-  const name = path.at(-1)?.toLowerCase()
-  return paths.find((place) => place.at(-1)?.toLowerCase() === name) ?? paths[0] ?? null
+export type ValuesFormat =
+  | 'empty'
+  | 'current'
+  | 'legacy'
+  | 'either' // All known keys exist in both formats.
+  | 'unrelated' // No key is a vCluster setting.
+
+/** How many keys exist only in the current format, only in the legacy format, or in both. */
+interface KeyCounts {
+  current: number
+  legacy: number
+  shared: number
 }
 
-/**
- * `present`: for charts since 0.20. `old`: for earlier charts. `either`: all keys mean the same in both
- * formats. `foreign`: no key is a vCluster setting.
- */
-type ValuesFormat = 'empty' | 'present' | 'either' | 'old' | 'foreign'
+/** The keys of maps that are nested more deeply are not counted. */
+const maxCountedDepth = 3
+const maxKeysCheckedForTypos = 20
 
 /**
- * Detects the format by the majority of top-level keys, and of those below keys that both formats have
- * (`sync`, `rbac`, `telemetry`).
+ * Detects the format by the majority of the top-level keys, and of the keys below those that both formats
+ * have (`sync`, `rbac`, `telemetry`).
  */
-export function detectValuesFormat(values: JsonObject, tree: KnownSettingsTree): ValuesFormat {
+export function detectValuesFormat(values: JsonObject, knownSettings: KnownSettingsTree): ValuesFormat {
   const keys = Object.keys(values)
   if (keys.length === 0) return 'empty'
-  const votes = { present: 0, old: 0, either: 0 }
-  countVotes([], values, tree, votes)
-  // A file with mostly current settings is for a current chart, even if it contains an old key.
-  if (votes.old > votes.present) return 'old'
-  if (votes.present > 0) return 'present'
-  if (votes.either > 0) return 'either'
-  // A typo in the only key does not make the file foreign.
-  return keys.slice(0, 20).some((key) => findSimilarName(key, [...tree.children.keys()]))
-    ? 'present'
-    : 'foreign'
+  const keyCounts: KeyCounts = { current: 0, legacy: 0, shared: 0 }
+  addKeyCounts([], values, knownSettings, keyCounts)
+  // A file with mostly current settings is for a current chart, even if it contains a legacy key.
+  if (keyCounts.legacy > keyCounts.current) return 'legacy'
+  if (keyCounts.current > 0) return 'current'
+  if (keyCounts.shared > 0) return 'either'
+  // No key is known, but one may be a current setting with a typo.
+  const settingNames = [...knownSettings.children.keys()]
+  const hasMisspelledSetting = keys
+    .slice(0, maxKeysCheckedForTypos)
+    .some((key) => findSimilarName(key, settingNames))
+  return hasMisspelledSetting ? 'current' : 'unrelated'
 }
 
-interface Votes {
-  present: number
-  old: number
-  either: number
-}
-
-/** Counts a vote for each key that only one format has. For a key that both have, the keys below it vote. */
-function countVotes(path: Path, value: Json, node: KnownSettingsTree, votes: Votes): void {
-  if (!isObject(value) || path.length > 3) return
-  for (const [key, item] of Object.entries(value)) {
-    const child = findChildForSegment(node, key)
-    const isOld = isLegacyKey([...path, key])
-    if (child && !isOld) votes.present++
-    else if (isOld && !child) votes.old++
-    else if (child) {
-      votes.either++
-      countVotes([...path, key], item, child, votes)
+/**
+ * Adds the keys of the map at a path to `keyCounts`. For a key that both formats have, it also adds the keys
+ * below it.
+ */
+function addKeyCounts(
+  path: Path,
+  value: Json,
+  settingsAtPath: KnownSettingsTree,
+  keyCounts: KeyCounts,
+): void {
+  if (!isObject(value) || path.length > maxCountedDepth) return
+  for (const [key, childValue] of Object.entries(value)) {
+    const childPath = [...path, key]
+    const currentSetting = findChildForSegment(settingsAtPath, key)
+    const isLegacy = isLegacyKey(childPath)
+    if (currentSetting && isLegacy) {
+      keyCounts.shared++
+      addKeyCounts(childPath, childValue, currentSetting, keyCounts)
+    } else if (currentSetting) {
+      keyCounts.current++
+    } else if (isLegacy) {
+      keyCounts.legacy++
     }
   }
 }
 
-/**
- * Checks whether at least half of the top-level keys are vCluster settings. A map only counts if it is empty
- * or one of its keys is known too.
- */
-export function hasMostlyKnownKeys(values: JsonObject, tree: KnownSettingsTree): boolean {
+/** Checks whether at least half of the top-level keys are vCluster settings, in either format. */
+export function hasMostlyKnownKeys(values: JsonObject, knownSettings: KnownSettingsTree): boolean {
   const entries = Object.entries(values)
-  const knownEntries = entries.filter(([key, value]) => {
-    const node = findChildForSegment(tree, key)
-    if (!node && !isLegacyKey([key])) return false
-    const childKeys = isObject(value) ? Object.keys(value) : []
-    return (
-      childKeys.length === 0 ||
-      childKeys.some(
-        (childKey) => (node && findChildForSegment(node, childKey)) || isLegacyKey([key, childKey]),
-      )
-    )
+  const knownEntries = entries.filter(([key, value]) => isKnownTopLevelEntry(key, value, knownSettings))
+  return knownEntries.length >= entries.length / 2
+}
+
+/** The key must be known. If its value is a map with keys, one of these must be known too. */
+function isKnownTopLevelEntry(key: string, value: Json, knownSettings: KnownSettingsTree): boolean {
+  const currentSetting = findChildForSegment(knownSettings, key)
+  if (!currentSetting && !isLegacyKey([key])) return false
+  const childKeys = isObject(value) ? Object.keys(value) : []
+  if (childKeys.length === 0) return true
+  return childKeys.some((childKey) => {
+    const currentChild = currentSetting ? findChildForSegment(currentSetting, childKey) : null
+    return Boolean(currentChild) || isLegacyKey([key, childKey])
   })
-  return knownEntries.length * 2 >= entries.length
+}
+
+/**
+ * Returns the current path of a legacy key, or of the map that now contains its settings. Of several paths
+ * that `isKnownPath` accepts, it prefers one that ends with the same name.
+ */
+export function findCurrentPathForLegacyKey(
+  legacyPath: Path,
+  isKnownPath: (path: Path) => boolean,
+): Path | null {
+  const currentPaths = listRenamedPaths(legacyPath).filter(isKnownPath)
+  const lowerCaseName = legacyPath.at(-1)?.toLowerCase()
+  const pathWithSameName = currentPaths.find((path) => path.at(-1)?.toLowerCase() === lowerCaseName)
+  return pathWithSameName ?? currentPaths[0] ?? null
+}
+
+/**
+ * Also derives the path of a map from its settings: `syncer.storage.size` became `….volumeClaim.size`, so
+ * `syncer.storage` is now `….volumeClaim`.
+ */
+function listRenamedPaths(legacyPath: Path): readonly Path[] {
+  const dottedLegacyPath = legacyPath.join('.')
+  const renamedPaths: Path[] = []
+  for (const { from, to } of legacyKeyRenames) {
+    const isAtOrBelowPath = from === dottedLegacyPath || from.startsWith(`${dottedLegacyPath}.`)
+    if (!isAtOrBelowPath) continue
+    const suffix = from.slice(dottedLegacyPath.length)
+    if (!to.endsWith(suffix)) continue
+    const dottedCurrentPath = to.slice(0, to.length - suffix.length)
+    renamedPaths.push(dottedCurrentPath.split('.'))
+  }
+  return renamedPaths
 }

@@ -2,13 +2,14 @@ import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../../text/json.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
 import type { ParsedDocument } from '../read-documents.ts'
-import { chooseRelease, findReleasesInDocument } from '../releases.ts'
 import type { ImportOptions } from '../result.ts'
 import { readScript } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
 import { joinEmbeddedFiles } from '../written-files.ts'
 import { looksLikeYaml } from './parsed-yaml.ts'
 import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEndings } from './reader.ts'
+import { chooseRelease } from '../choose-release.ts'
+import { findReleasesInDocument } from '../generic-release.ts'
 
 // Import readers for texts that install the chart without being a known Kubernetes object: scripts, guides,
 // commands and the files of other tools. A reader returns null to pass the text on to the next one.

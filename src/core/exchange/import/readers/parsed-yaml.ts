@@ -4,10 +4,10 @@ import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
 import { type ParsedDocument, readDocuments } from '../read-documents.ts'
-import { chooseRelease } from '../releases.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
 import { findValuesDocuments } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/keep-last.ts'
+import { chooseRelease } from '../choose-release.ts'
 
 // Parses a text as YAML once for all import readers, and picks the vCluster release among its Kubernetes
 // objects and plain values.

@@ -1,6 +1,6 @@
-import { chooseRelease } from '../releases.ts'
 import { readTerraform } from '../terraform.ts'
 import { type ImportReader, normalizeLineEndings } from './reader.ts'
+import { chooseRelease } from '../choose-release.ts'
 
 /**
  * Reads the vCluster release of a Terraform file. Returns null for other texts, so that the next reader is

@@ -1,0 +1,220 @@
+import type { ScriptLine } from './script-lines.ts'
+import {
+  expandShellArguments,
+  expandShellVariables,
+  createShellPlaceholder,
+  unquoteShellWord,
+  type ShellVariable,
+  type ShellVariableLookup,
+  replaceScriptFolderCommands,
+  shellWordPattern,
+  readShellWords,
+} from './shell-words.ts'
+
+// Parses the assignments to variables in one line of a script. There are two families of syntax: that of a
+// shell (`NAME=a`), and that of other tools (`NAME := a` in Make, or `NAME: a` in the YAML of a pipeline).
+
+export interface ParsedAssignment {
+  readonly name: string
+  readonly value: ShellVariable
+  /** Whether the operator is `+=`. */
+  readonly isAppended?: boolean
+  /** Whether it follows `&&`, `||`, `then`, `else` or a pattern of `case` in the same line. */
+  readonly followsCondition?: boolean
+}
+
+interface ValueAndEnd {
+  readonly value: ShellVariable
+  readonly endOffset: number
+}
+
+/** Longer lines are data, not code. */
+const maxLineLength = 2000
+/** The assignments of a shell can continue in later lines, as an array does. */
+const maxShellAssignmentsLength = 2 * maxLineLength
+const commandSearchLength = 80
+
+/** Matches the key in `NAME: a`. */
+const yamlKeyPattern = /^(?<name>[\w-]+):(?= )/
+/**
+ * Matches the start of an assignment in Make, just, PowerShell or Groovy, such as `NAME :=` or `$env:NAME =`.
+ */
+const toolAssignmentPattern = new RegExp(
+  [
+    /^(?:(?:export|override|def)[ \t]+|\$(?:env:)?)?/.source,
+    /(?<name>[A-Za-z_][\w-]*)/.source,
+    /(?:[ \t]*(?<makeOperator>[:?]=)|[ \t]+(?<spacedOperator>\+?=))/.source, // Without a space before them, `=` and `+=` are shell syntax.
+    /(?![=~])/.source, // `==` and `=~` are comparisons.
+  ].join(''),
+)
+/** Matches the rest of a line, including the lines that a backslash continues. */
+const restOfLinePattern = /(?:\\\r?\n|.)*/
+const lineContinuationPattern = /\\\r?\n/g
+const trailingCommentPattern = /\s#.*/
+/** Matches `"a"` or `'a'`, also with a comma after it. */
+const quotedValuePattern = /^(?<quote>["'])(?<content>[^"']*)\k<quote>,?$/
+/**
+ * Matches the start of a value that we cannot know: a text of several lines, a list, a map, a command or a
+ * function call.
+ */
+const complexValuePattern = /^(?:[|>@[{`]|[\w-]+\()/
+
+/** Matches `: "${SIZE:=small}"`, which sets a variable if it has no value. */
+const defaultAssignmentPattern = /^:[ \t]+"?(?<expansion>\$\{(?<name>[A-Za-z_]\w*):?=[^{}]*\})/
+
+const statementStartSource = [
+  /^(?:[-$][ \t]+)?/.source, // The start of the line, with an optional list dash or prompt.
+  /(?<condition>&&|\|\||\bthen\b|\belse\b|\)(?=[ \t]))[ \t]*/.source, // The `)` ends a pattern of `case`.
+  /;[ \t]*/.source,
+].join('|')
+/** Matches `export `, `declare -r ` or the `ARG ` of a Dockerfile. */
+const declarationKeywordSource = /(?:export|local|readonly|declare|typeset|set|ARG|ENV)[ \t]+(?:-\w+[ \t]+)*/
+  .source
+/** Matches what precedes `NAME=` in a shell statement, such as `&& export `. */
+const assignmentLeadInPattern = new RegExp(
+  String.raw`(?:${statementStartSource})(?:${declarationKeywordSource})?(?=[A-Za-z_]\w*\+?=)`,
+  'g',
+)
+/** Matches `NAME=`, `NAME+=`, or `NAME=(` for an array, exactly at `lastIndex`. */
+const assignmentTargetPattern = /[ \t]*(?<name>[A-Za-z_]\w*)(?<plusSign>\+?)=(?<arrayBracket>\()?/y
+/** Matches spaces followed by the start of a program's name or path. */
+const commandStartPattern = /^[ \t]+[\w./"$]/
+
+/**
+ * Yields the assignments of a line lazily, because a statement can use the variable that the previous
+ * statement set.
+ */
+export function* parseLineAssignments(
+  scriptText: string,
+  line: ScriptLine,
+  findVariable: ShellVariableLookup,
+): Generator<ParsedAssignment> {
+  if (line.content.length > maxLineLength) return
+  const toolPattern = line.isVariableMapEntry ? yamlKeyPattern : toolAssignmentPattern
+  const toolMatch = toolPattern.exec(line.content)
+  if (!toolMatch) {
+    yield* parseShellStatements(scriptText, line, findVariable)
+    return
+  }
+  const { name = '', makeOperator, spacedOperator } = toolMatch.groups ?? {}
+  const keepsExistingValue = makeOperator === '?=' && findVariable(name) !== undefined
+  if (keepsExistingValue) return
+  const textAfterOperator = scriptText.slice(
+    line.contentOffset + toolMatch[0].length,
+    line.contentOffset + maxLineLength,
+  )
+  yield {
+    name,
+    value: parseToolValue(name, textAfterOperator, findVariable),
+    isAppended: spacedOperator === '+=',
+  }
+}
+
+/**
+ * Reads a value up to the end of its line, without its quotes and comment. A value that we cannot know
+ * becomes the placeholder `${NAME}`.
+ */
+function parseToolValue(
+  name: string,
+  textAfterOperator: string,
+  findVariable: ShellVariableLookup,
+): ShellVariable {
+  const restOfLine = restOfLinePattern.exec(textAfterOperator)?.[0] ?? ''
+  const writtenValue = restOfLine
+    .replaceAll(lineContinuationPattern, ' ')
+    .replace(trailingCommentPattern, '')
+    .trim()
+  const expandedValue = expandShellVariables(
+    writtenValue.replace(quotedValuePattern, '$<content>'),
+    findVariable,
+  )
+  const text = complexValuePattern.test(writtenValue) ? createShellPlaceholder(name) : expandedValue
+  return { text, isSetBeforeShellRuns: true }
+}
+
+/** Yields the assignments in all statements of a line, such as `A=1; test && export B=2`. */
+function* parseShellStatements(
+  scriptText: string,
+  { content, contentOffset }: ScriptLine,
+  findVariable: ShellVariableLookup,
+): Generator<ParsedAssignment> {
+  const { name, expansion } = defaultAssignmentPattern.exec(content)?.groups ?? {}
+  if (name !== undefined && expansion !== undefined) {
+    yield { name, value: { text: expandShellVariables(expansion, findVariable) } }
+  }
+
+  let firstUnreadColumn = 0
+  for (const leadIn of content.matchAll(assignmentLeadInPattern)) {
+    if (leadIn.index < firstUnreadColumn) continue
+    const nameColumn = leadIn.index + leadIn[0].length
+    const nameOffset = contentOffset + nameColumn
+    const textFromName = scriptText.slice(nameOffset, nameOffset + maxShellAssignmentsLength)
+    const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
+    const followsCondition = leadIn.groups?.['condition'] !== undefined
+    for (const assignment of assignments) yield { ...assignment, followsCondition }
+    firstUnreadColumn = nameColumn + readLength
+  }
+}
+
+/**
+ * Parses `A=1 B=(2 3)` at the start of a text. The list is empty if a command follows, because the variables
+ * then apply only to that command.
+ */
+function parseLeadingAssignments(
+  text: string,
+  findVariable: ShellVariableLookup,
+): { readonly assignments: readonly ParsedAssignment[]; readonly readLength: number } {
+  const assignments: ParsedAssignment[] = []
+  let offset = 0
+  for (;;) {
+    const target = matchAtOffset(assignmentTargetPattern, text, offset)
+    if (!target) break
+    const { name = '', plusSign, arrayBracket } = target.groups ?? {}
+    const readValue = arrayBracket === undefined ? readStringValue : readArrayValue
+    const { value, endOffset } = readValue(name, text, offset + target[0].length, findVariable)
+    assignments.push({ name, value, isAppended: plusSign === '+' })
+    offset = endOffset
+  }
+  const isFollowedByCommand = commandStartPattern.test(text.slice(offset, offset + commandSearchLength))
+  return { assignments: isFollowedByCommand ? [] : assignments, readLength: offset }
+}
+
+function matchAtOffset(stickyPattern: RegExp, text: string, offset: number): RegExpExecArray | null {
+  stickyPattern.lastIndex = offset
+  return stickyPattern.exec(text)
+}
+
+/** Reads the word after `NAME=`. The output of a command becomes the placeholder `${NAME}`. */
+function readStringValue(
+  name: string,
+  text: string,
+  valueOffset: number,
+  findVariable: ShellVariableLookup,
+): ValueAndEnd {
+  const word = matchAtOffset(shellWordPattern, text, valueOffset)?.[0] ?? ''
+  const endOffset = valueOffset + word.length
+  const isCommandOutput =
+    word.startsWith('`') ||
+    text.charAt(endOffset) === '(' ||
+    replaceScriptFolderCommands(word).startsWith('"$(')
+  const valueText = isCommandOutput ? createShellPlaceholder(name) : unquoteShellWord(word, findVariable)
+  return { value: { text: valueText }, endOffset }
+}
+
+/**
+ * Reads the items after `NAME=(`. If they cannot be read up to the closing bracket, the only item is the
+ * placeholder `${NAME}`.
+ */
+function readArrayValue(
+  name: string,
+  text: string,
+  itemsOffset: number,
+  findVariable: ShellVariableLookup,
+): ValueAndEnd {
+  const { words: writtenItems, end: itemsEnd } = readShellWords(text, itemsOffset, { isArray: true })
+  const isClosed = text.charAt(itemsEnd) === ')'
+  const words = isClosed
+    ? writtenItems.flatMap((item) => expandShellArguments(item, findVariable))
+    : [createShellPlaceholder(name)]
+  return { value: { text: words.join(' '), words }, endOffset: itemsEnd + ')'.length }
+}

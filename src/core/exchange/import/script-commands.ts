@@ -1,0 +1,204 @@
+import { t } from '../../../i18n/index.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { parseInstallCommand } from './command.ts'
+import { findFileEdits } from './command-files.ts'
+import { extractInlineCode } from './command-lines.ts'
+import { type FoundCommand, type CommandRelease, buildCommandRelease } from './command-release.ts'
+import { detectOtherLanguage } from './other-language.ts'
+import { createImportFailure, type ImportFailure } from './result.ts'
+import { findShellCommands } from './shell.ts'
+import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
+import type { ValuesFormat } from './values-format.ts'
+import { trackScriptVariables } from './variables.ts'
+import { type WrittenFile, findWrittenFiles } from './written-files.ts'
+
+// Finds the commands in a script or guide that install vCluster, and works out the values of each. Values can
+// come from contents that the text spells out: here-documents, the strings of `echo`, and code blocks.
+
+interface ScriptOptions {
+  /** Whether the text is YAML, such as a workflow. */
+  readonly isYaml: boolean
+  readonly detectFormat: (content: WrittenFile) => ValuesFormat
+}
+
+interface Script {
+  readonly text: string
+  readonly isYaml: boolean
+  readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
+  readonly allContents: readonly WrittenFile[]
+  /** The contents that certainly are values for vCluster. */
+  readonly valuesContents: readonly WrittenFile[]
+  /** The code blocks that a command may mean when it names a values file. */
+  readonly valuesBlocks: readonly WrittenFile[]
+}
+
+interface CommandWithRelease {
+  readonly command: FoundCommand
+  readonly release: CommandRelease
+}
+
+interface EvaluatedScript extends Pick<Script, 'valuesContents'> {
+  readonly ok: true
+  readonly installations: readonly CommandWithRelease[]
+  /** Whether the commands only appear between backticks in sentences, where a shell would not run them. */
+  readonly areCommandsOnlyQuoted: boolean
+}
+
+/** Limits the work, because each command is compared with all contents. No real script has this many. */
+const maxCommands = 1000
+
+/** Matches the address from which a script downloads the vcluster CLI. The tag is `v0.36.1` or a variable. */
+const cliDownloadPattern = /loft-sh\/vcluster\/releases\/download\/(?<tag>[^/\n]+)\//
+const versionTagPattern = /^v\d/
+
+/** Returns each command that installs vCluster with its release, in the order of the text. */
+export function evaluateInstallCommands(
+  text: string,
+  options: ScriptOptions,
+): EvaluatedScript | ImportFailure {
+  const script = scanScript(text, options)
+  const { commands: commandsWithPreviews, areCommandsOnlyQuoted } = findCommandsOrQuotes(script)
+  const commands = dropRedundantPreviews(commandsWithPreviews)
+  if (commands.length > maxCommands) {
+    return createImportFailure(
+      'unreadable',
+      t`This text has more than ${maxCommands} commands that install vCluster.`,
+    )
+  }
+  const result = buildInstallations(commands, script)
+  if (!result.ok) return result
+  return {
+    ok: true,
+    installations: result.installations,
+    valuesContents: script.valuesContents,
+    areCommandsOnlyQuoted,
+  }
+}
+
+/** Identifies the release of a command as `namespace/name`. An unknown part is empty. */
+export function formatReleaseKey({ release }: Pick<FoundCommand, 'release'>): string {
+  return `${release.namespace ?? ''}/${release.name ?? ''}`
+}
+
+/** Collects the variables and contents of a text, and recognises the contents that are values. */
+function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Script {
+  const getLineVariables = trackScriptVariables(text)
+  const allContents = findWrittenFiles(text, getLineVariables)
+  const valuesContents: WrittenFile[] = []
+  const possibleBlocks: WrittenFile[] = []
+  for (const content of allContents) {
+    const format = detectFormat(content)
+    // Only the current format is certain, because the values of another chart may resemble the format before
+    // 0.20.
+    if (format === 'current' && !content.isEchoed) valuesContents.push(content)
+    const mayBeValues = format !== 'unrelated' && format !== 'empty'
+    if (content.isBlock && mayBeValues) possibleBlocks.push(content)
+  }
+  const certainBlocks = valuesContents.filter((content) => content.isBlock)
+  const valuesBlocks = certainBlocks.length > 0 ? certainBlocks : possibleBlocks
+  return { text, isYaml, getLineVariables, allContents, valuesContents, valuesBlocks }
+}
+
+/**
+ * Finds the install commands. If a guide has none in lines of their own, finds those that its sentences quote
+ * in backticks.
+ */
+function findCommandsOrQuotes(script: Script): {
+  readonly commands: readonly FoundCommand[]
+  readonly areCommandsOnlyQuoted: boolean
+} {
+  const { text, isYaml, allContents, valuesContents } = script
+  const findCommands = createCommandFinder(script)
+  const isOtherLanguage = isYaml || detectOtherLanguage(text) !== null
+  const commands = findCommands(text, { isHashAlwaysComment: isOtherLanguage })
+  const mayBeGuide = !isYaml || allContents.some((content) => content.isBlock)
+  if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
+
+  const quotedCommands = findCommands(extractInlineCode(text), { isHashAlwaysComment: true })
+  // In a guide that shows values, a command without a values file is only a mention.
+  const relevantCommands = quotedCommands.filter(
+    (command) => valuesContents.length === 0 || command.files.length > 0,
+  )
+  return { commands: relevantCommands, areCommandsOnlyQuoted: true }
+}
+
+/**
+ * Creates a function that finds the install commands in the script, or in an extract with the same line
+ * numbers. It skips help texts.
+ */
+function createCommandFinder({ text, allContents, getLineVariables }: Script) {
+  const helpTextLines = collectLineIndexes(allContents.filter((content) => content.isShown))
+  const cliVersion = findDownloadedCliVersion(text, getLineVariables)
+  return (
+    searchedText: string,
+    options: { readonly isHashAlwaysComment: boolean },
+  ): readonly FoundCommand[] => {
+    const commands: FoundCommand[] = []
+    for (const shellCommand of findShellCommands(searchedText, getLineVariables, options)) {
+      if (helpTextLines.has(shellCommand.line)) continue
+      const installCommand = parseInstallCommand(shellCommand, cliVersion)
+      if (installCommand) commands.push({ ...shellCommand, ...installCommand })
+    }
+    return commands
+  }
+}
+
+/** Returns the lines of the script that the contents cover. Each line of a content ends with a line break. */
+function collectLineIndexes(contents: readonly WrittenFile[]): ReadonlySet<number> {
+  const lineIndexes = new Set<number>()
+  for (const content of contents) {
+    const lineBreakCount = content.text.split('\n').length - 1
+    for (let offset = 0; offset < lineBreakCount; offset++) lineIndexes.add(content.line + offset)
+  }
+  return lineIndexes
+}
+
+/**
+ * Returns the version of the vcluster CLI that a script downloads, or null if there is none or more than one.
+ */
+function findDownloadedCliVersion(text: string, getLineVariables: Script['getLineVariables']): string | null {
+  const tags = new Set<string>()
+  for (const [lineIndex, line] of text.split('\n').entries()) {
+    const writtenTag = cliDownloadPattern.exec(line)?.groups?.['tag']
+    if (writtenTag !== undefined) tags.add(expandShellVariables(writtenTag, getLineVariables(lineIndex)))
+  }
+  const [tag = ''] = tags
+  return tags.size === 1 && versionTagPattern.test(tag) ? tag.slice('v'.length) : null
+}
+
+/** A preview, such as `helm template`, only counts if no command installs its release. */
+function dropRedundantPreviews(commands: readonly FoundCommand[]): readonly FoundCommand[] {
+  const installedKeys = new Set(commands.filter((command) => !command.isPreview).map(formatReleaseKey))
+  return commands.filter((command) => !command.isPreview || !installedKeys.has(formatReleaseKey(command)))
+}
+
+/**
+ * Works out the release of each command in order, because an upgrade can reuse the values of an earlier
+ * command.
+ */
+function buildInstallations(
+  commands: readonly FoundCommand[],
+  script: Script,
+): Pick<EvaluatedScript, 'ok' | 'installations'> | ImportFailure {
+  if (commands.length === 0) return { ok: true, installations: [] }
+  const context: Parameters<typeof buildCommandRelease>[1] = {
+    document: { text: script.text, linesBefore: 0 },
+    files: script.allContents,
+    blocks: script.valuesBlocks,
+    edits: findFileEdits(script.text, script.getLineVariables),
+    isYaml: script.isYaml,
+  }
+  const installations: CommandWithRelease[] = []
+  const valuesByReleaseKey = new Map<string, JsonObject>()
+  for (const [index, command] of commands.entries()) {
+    const releaseKey = formatReleaseKey(command)
+    const release = buildCommandRelease(command, context, valuesByReleaseKey.get(releaseKey))
+    if (!release.ok) return release
+    valuesByReleaseKey.set(releaseKey, release.values)
+    // An upgrade gets its position in the script as its revision, so that it wins over earlier commands for
+    // the same release.
+    const isUpgrade = command.mode !== 'install'
+    installations.push({ command, release: isUpgrade ? { ...release, revision: index + 1 } : release })
+  }
+  return { ok: true, installations }
+}

@@ -1,0 +1,93 @@
+// Splits a script, Makefile or pipeline into lines, and works out from their indentation which block each
+// line belongs to. The blocks approximate the scope of variables. All lines count from 0.
+
+/**
+ * Lines with the same indentation, such as a branch or a function, together with the more deeply indented
+ * lines among them.
+ */
+export interface IndentedBlock {
+  readonly indent: number
+  readonly lineBefore: number
+  /** Infinity until the scan has reached the end of the block. */
+  lineAfter: number
+}
+
+export interface ScriptLine {
+  readonly index: number
+  /** The line without the white space around it. */
+  readonly content: string
+  /** Where the content starts in the script. */
+  readonly contentOffset: number
+  /**
+   * The block of the line. Within a YAML map of variables, it is the block of the map's key, to which the
+   * variables apply.
+   */
+  readonly block: IndentedBlock
+  /** Whether the line is an entry of a YAML map of variables, such as `NAME: a` below `env:`. */
+  readonly isVariableMapEntry: boolean
+}
+
+interface VariableMap {
+  readonly keyBlock: IndentedBlock
+  readonly keyIndent: number
+  /** Unknown until the first entry is seen. */
+  entryIndent?: number
+}
+
+/**
+ * Matches the key of a map of variables in GitHub Actions, GitLab, Azure Pipelines, Ansible, Task and
+ * Compose, such as `- env:`.
+ */
+const variableMapKeyPattern =
+  /^(?<listDash>- +)?(?:env|variables|vars|environment|(?:[\w.]+\.)?set_fact):[ \t]*$/
+
+/** Yields the lines that are neither blank nor comments. */
+export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
+  const rootBlock: IndentedBlock = { indent: 0, lineBefore: 0, lineAfter: Infinity }
+  const openBlocks: IndentedBlock[] = []
+  let variableMap: VariableMap | null = null
+  let nextLineOffset = 0
+  for (const [index, line] of scriptText.split('\n').entries()) {
+    const lineOffset = nextLineOffset
+    nextLineOffset += line.length + '\n'.length
+    const content = line.trim()
+    if (content === '' || content.startsWith('#')) continue
+
+    const indent = line.search(/\S/)
+    updateOpenBlocks(openBlocks, index, indent)
+    const block = openBlocks.at(-1) ?? rootBlock
+    if (variableMap && indent <= variableMap.keyIndent) variableMap = null
+    if (variableMap) variableMap.entryIndent ??= indent
+    yield {
+      index,
+      content,
+      contentOffset: lineOffset + indent,
+      block: variableMap?.keyBlock ?? block,
+      isVariableMapEntry: variableMap?.entryIndent === indent,
+    }
+    variableMap = parseVariableMapKey(content, indent, block) ?? variableMap
+  }
+}
+
+/**
+ * Closes the blocks that are indented more than a line, and opens a block if the line is indented more than
+ * the remaining ones.
+ */
+function updateOpenBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
+  let innermostBlock = openBlocks.at(-1)
+  while (innermostBlock && innermostBlock.indent > indent) {
+    innermostBlock.lineAfter = lineIndex
+    openBlocks.pop()
+    innermostBlock = openBlocks.at(-1)
+  }
+  const enclosingIndent = innermostBlock?.indent ?? 0
+  if (indent > enclosingIndent) openBlocks.push({ indent, lineBefore: lineIndex - 1, lineAfter: Infinity })
+}
+
+/** Returns the map of variables that a line starts, or null for other lines. */
+function parseVariableMapKey(content: string, indent: number, block: IndentedBlock): VariableMap | null {
+  const keyMatch = variableMapKeyPattern.exec(content)
+  if (!keyMatch) return null
+  const listDash = keyMatch.groups?.['listDash'] ?? ''
+  return { keyBlock: block, keyIndent: indent + listDash.length }
+}

@@ -1,0 +1,47 @@
+import {
+  createShellPlaceholder,
+  unquoteShellWord,
+  type ShellVariableLookup,
+  readShellWords,
+} from './shell-words.ts'
+
+// Names the source of a text that a shell command reads from a redirection or pipe. A source is a file, such
+// as `values.yaml`, or a variable that holds the text, such as `${VALUES}`.
+
+/** Matches the dash of a list item, and the prompts `$` and `>`. */
+const dashOrPromptPattern = /^[-$>]$/
+/** Matches `echo` and `printf`, also with the `@` of a Makefile recipe. */
+const printProgramPattern = /^@?(?:echo|printf)$/
+/** Matches `$VALUES` and `"${VALUES}"`. */
+const soleVariablePattern = /^"?\$\{?\w+\}?"?$/
+
+/**
+ * Returns the source that a word such as `"$INPUT"` stands for. Usually the variable holds a file name, which
+ * is returned. If it holds several lines, it is the text itself, so the result is `${INPUT}`.
+ */
+export function resolveInputName(word: string, findVariable: ShellVariableLookup): string {
+  const expandedWord = unquoteShellWord(word, findVariable)
+  const isFileName = !expandedWord.includes('\n')
+  if (isFileName) return expandedWord
+  // With no known variables, each variable expands to its placeholder.
+  return unquoteShellWord(word, () => undefined)
+}
+
+/**
+ * Returns the source that a command prints: `a.yaml` for `cat a.yaml` or `envsubst < a.yaml`. Returns null if
+ * the command itself contains the printed text. The output of any other command is unknown, so it is named
+ * with a placeholder such as `${sops -d a.yaml}`.
+ */
+export function findPrintedSource(command: string, findVariable: ShellVariableLookup): string | null {
+  const hasHereDocument = command.includes('<<')
+  if (hasHereDocument) return null
+  const { words, stdinWord } = readShellWords(command, 0)
+  const [program = '', ...argumentWords] = words.filter((word) => !dashOrPromptPattern.test(word))
+  const lastArgument = argumentWords.at(-1) ?? ''
+  if (printProgramPattern.test(program)) {
+    return soleVariablePattern.test(lastArgument) ? resolveInputName(lastArgument, findVariable) : null
+  }
+  if (stdinWord !== null) return unquoteShellWord(stdinWord, findVariable)
+  const isCatOfOneFile = program === 'cat' && argumentWords.length === 1
+  return isCatOfOneFile ? unquoteShellWord(lastArgument, findVariable) : createShellPlaceholder(command)
+}

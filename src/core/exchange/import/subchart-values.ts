@@ -1,0 +1,70 @@
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { isObject, type JsonObject, type Path } from '../../text/json.ts'
+import { isLegacyKey } from './legacy/legacy-format.ts'
+import { isVclusterChart } from './releases.ts'
+import { detectValuesFormat } from './values-format.ts'
+
+// A chart that has vCluster as a dependency keeps vCluster's values below a key such as `vcluster`. This file
+// finds those values. The legacy charts, before 0.20, had a section `vcluster` of their own, which must not
+// be mistaken for them.
+
+export interface SubchartValues {
+  readonly values: JsonObject
+  /** The other top-level keys, which belong to other charts. */
+  readonly others: readonly string[]
+  readonly path: Path
+}
+
+/** Matches `vcluster` and `vcluster-k8s`. */
+const subchartKeyPattern = /^vcluster(?:-|$)/
+
+/**
+ * Values with one of these top-level keys are for a legacy vCluster chart itself, not for a chart around it.
+ */
+const legacyChartSections = ['syncer', 'sync', 'isolation', 'mapServices']
+
+/**
+ * Returns vCluster's part of the values of another chart, or null if there is none. In
+ * `{ vcluster: { sync: … }, redis: … }`, that part is `{ sync: … }`.
+ * @param chartName the chart that the outer values are for, if it is known
+ */
+export function unwrapSubchart(
+  outerValues: JsonObject,
+  knownSettings: KnownSettingsTree,
+  chartName: string | null = null,
+): SubchartValues | null {
+  const isForVclusterChart = chartName !== null && isVclusterChart(chartName)
+  const hasLegacySection = legacyChartSections.some((key) => Object.hasOwn(outerValues, key))
+  const canWrapLegacyChart = !isForVclusterChart && !hasLegacySection
+  const isSubchart = (innerValues: JsonObject): boolean => {
+    const innerKeys = Object.keys(innerValues)
+    const isCurrentFormat = detectValuesFormat(innerValues, knownSettings) === 'current'
+    if (isCurrentFormat) return innerKeys.some((key) => knownSettings.children.has(key))
+    return canWrapLegacyChart && areLegacyTopLevelKeys(innerKeys)
+  }
+
+  for (const [key, innerValues] of Object.entries(outerValues)) {
+    if (!subchartKeyPattern.test(key) || !isObject(innerValues) || !isSubchart(innerValues)) continue
+    const siblingKeys = Object.keys(outerValues).filter((outerKey) => outerKey !== key)
+    return { values: innerValues, others: siblingKeys, path: [key] }
+  }
+  return null
+}
+
+/**
+ * Checks whether keys are those of a whole legacy chart, and not those of its section `vcluster` with one
+ * misplaced key.
+ */
+function areLegacyTopLevelKeys(keys: readonly string[]): boolean {
+  const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInSection(key))
+  const hasSectionOnlyKey = keys.some((key) => isValidInSection(key) && !isValidAtTopLevel(key))
+  return hasTopLevelOnlyKey && !hasSectionOnlyKey
+}
+
+function isValidAtTopLevel(key: string): boolean {
+  return isLegacyKey([key])
+}
+
+function isValidInSection(key: string): boolean {
+  return isLegacyKey(['vcluster', key])
+}

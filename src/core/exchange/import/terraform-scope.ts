@@ -1,0 +1,68 @@
+import type { JsonObject } from '../../text/json.ts'
+import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
+import { toHclSet, type HclValue } from './hcl-functions.ts'
+import { readSoleTfvarsFile, type TerraformValuesByName } from './terraform-defaults.ts'
+
+// Provides the values of `var.…` and `local.…` to the evaluation of Terraform expressions, such as a
+// `for_each`.
+
+/** Limits the work: the evaluated expressions and their results may have this many characters in total. */
+const maxEvaluatedCharacters = 5_000_000
+/** Limits chains of locals that refer to each other. */
+const maxLocalChainLength = 10
+
+/**
+ * Creates the scope that looks up the variables and locals of a file. Each name is evaluated once, when it is
+ * first used. An unknown value is undefined.
+ */
+export function createTerraformScope(
+  variablesAndLocals: TerraformValuesByName,
+  filePath: string,
+  otherFiles: readonly JsonObject[],
+): HclScope {
+  const tfvarsValues = readSoleTfvarsFile(filePath, otherFiles)
+  const cachedValuesByName = new Map<string, HclValue>()
+  let chainLength = 0
+  const scope: HclScope = { budget: { left: maxEvaluatedCharacters }, lookUp }
+  return scope
+
+  function lookUp(name: string): HclValue {
+    if (cachedValuesByName.has(name)) return cachedValuesByName.get(name)
+    if (chainLength === maxLocalChainLength) return undefined
+    // The name counts as unknown while it is evaluated, so a local that refers to itself stays unknown.
+    cachedValuesByName.set(name, undefined)
+    chainLength++
+    const value = evaluateName(name)
+    chainLength--
+    cachedValuesByName.set(name, value)
+    return value
+  }
+
+  function evaluateName(name: string): HclValue {
+    const writtenValue = findWrittenValue(name, variablesAndLocals, tfvarsValues)
+    const isDefinedLocal = writtenValue !== undefined && name.startsWith('local.')
+    const value = isDefinedLocal ? evaluateHcl(writtenValue, scope) : writtenValue
+    // The key `set.var.teams` marks that the variable `var.teams` has the type of a set.
+    const hasSetType = variablesAndLocals.has(`set.${name}`)
+    return hasSetType ? (toHclSet(value) ?? value) : value
+  }
+}
+
+/**
+ * A loop over a variable without a default, or with an empty one, would install nothing. So the only
+ * `.tfvars` file of the folder is asked instead.
+ */
+function findWrittenValue(
+  name: string,
+  variablesAndLocals: TerraformValuesByName,
+  tfvarsValues: TerraformValuesByName,
+): HclValue {
+  const declaredValue = variablesAndLocals.get(name)
+  if (!isMissingOrEmpty(declaredValue)) return declaredValue
+  return tfvarsValues.get(name) ?? declaredValue
+}
+
+function isMissingOrEmpty(value: HclValue): boolean {
+  if (value === undefined || value === null) return true
+  return typeof value === 'object' && Object.keys(value).length === 0
+}

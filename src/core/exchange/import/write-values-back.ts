@@ -1,0 +1,139 @@
+import { trimBlankEnd } from '../../text/go/line-breaks.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { isBlankLine } from '../../text/paste/paste-repair.ts'
+import { patchValuesText } from '../../text/values/patch-text.ts'
+import { diffValues, isSameJson, getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import { findNestedBlock, type TextOrigin } from './embedded-text.ts'
+import { importText } from './import-text.ts'
+import type { ImportedRelease, ImportOptions } from './result.ts'
+import { replaceEmbeddedText } from './transplant.ts'
+
+// Writes changed values back into the file from which they were imported, such as a HelmRelease, and keeps
+// the rest of the file as it is.
+
+export interface ReplacedValues {
+  readonly text: string
+  /**
+   * Whether `text` can replace the imported file. If not, it has only the values, without the file around
+   * them.
+   */
+  readonly isExact: boolean
+}
+
+const lineBreakPattern = /\r\n?|\n/
+/** Matches `<<EOF` and `<<-EOF`, but not `<<'EOF'`. */
+const unquotedHereDocumentPattern = /<<-?[ \t]*\w/
+/** Matches what a shell or Terraform may expand in a here-document: `$`, a backtick, a backslash or `%{`. */
+const expandableSyntaxPattern = /[$`\\]|%\{/g
+
+/**
+ * Returns the imported file with new values. If they cannot be written into the file, returns them as a plain
+ * values file instead.
+ * @param options the options with which the file was imported
+ */
+export async function replaceValues(
+  fileText: string,
+  { isValuesFile, convertedFromDistro, valuesFileText }: ImportedRelease,
+  newValues: JsonObject,
+  options: ImportOptions,
+): Promise<ReplacedValues> {
+  if (!isValuesFile) {
+    const patchedFileText = await rewriteValues(fileText, newValues, options)
+    if (patchedFileText !== null) return { text: patchedFileText, isExact: true }
+  }
+  // Values that were converted from the format before 0.20 have no `valuesFileText`, so the original file is
+  // patched.
+  const isConverted = convertedFromDistro !== null
+  const oldValuesText = isConverted ? fileText : (valuesFileText ?? '')
+  const newValuesText = patchValuesText(oldValuesText, newValues)
+  // A values file has nothing around its values, so its new text is the whole file.
+  return { text: newValuesText, isExact: isValuesFile }
+}
+
+/**
+ * Changes the values within a file of any supported format, and imports the result again to verify it.
+ * Returns null if the file does not contain the values as YAML, or if something else in it overrides them.
+ * @param newValues the new values, as `importText` returns them
+ */
+export async function rewriteValues(
+  fileText: string,
+  newValues: JsonObject,
+  options: ImportOptions,
+): Promise<string | null> {
+  const oldRelease = await importText(fileText, options)
+  if (!oldRelease.ok) return null
+  const newFileText = writeValueDifferences(fileText, oldRelease, newValues)
+  if (newFileText === null || addsExpandableSyntax(fileText, newFileText)) return null
+
+  const newRelease = await importText(newFileText, options)
+  const hasNewValues = newRelease.ok && isSameJson(newRelease.values, newValues)
+  return hasNewValues ? newFileText : null
+}
+
+/**
+ * Returns the file with only the differing values changed, so that values from elsewhere (`set`, parameters,
+ * `valuesFrom`) are not duplicated. Returns null if the values cannot be edited. The result is not verified.
+ */
+export function writeValueDifferences(
+  fileText: string,
+  { values: oldValues, valuesOrigin }: ImportedRelease,
+  newValues: JsonObject,
+): string | null {
+  if (!valuesOrigin) return null
+  const { text: yamlText, valuesPath } = valuesOrigin
+  const parsedYaml = readValues(yamlText)
+  let inlineValues = (parsedYaml.ok ? (getAtPath(parsedYaml.values, valuesPath) ?? {}) : {}) as JsonObject
+  for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
+    const isRemoved = newValue === undefined
+    inlineValues = isRemoved ? unsetAtPath(inlineValues, path) : setAtPath(inlineValues, path, newValue)
+  }
+  const areValuesNested = valuesPath.length > 0 && parsedYaml.ok
+  const newYamlContent = areValuesNested
+    ? setAtPath(parsedYaml.values, valuesPath, inlineValues)
+    : inlineValues
+  return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, newYamlContent))
+}
+
+/**
+ * Returns the file with the whole text of its values, including comments, replaced with `valuesText`. Returns
+ * null if the values cannot be edited. The result is not verified.
+ */
+export function swapValuesText(
+  fileText: string,
+  valuesOrigin: TextOrigin,
+  valuesText: string,
+): string | null {
+  const { text: yamlText, valuesPath } = valuesOrigin
+  if (valuesPath.length === 0) return replaceEmbeddedText(fileText, valuesOrigin, valuesText)
+  const block = findNestedBlock(yamlText, valuesPath)
+  if (!block) return null
+
+  // The blank lines before and after the values are kept.
+  const { allLines, startIndex, endIndex, indent } = block
+  const blockLines = allLines.slice(startIndex, endIndex)
+  const firstContentIndex = startIndex + blockLines.findIndex((line) => !isBlankLine(line))
+  const lastContentIndex = startIndex + blockLines.findLastIndex((line) => !isBlankLine(line))
+  const indentedLines = trimBlankEnd(valuesText)
+    .split(lineBreakPattern)
+    .map((line) => (isBlankLine(line) ? '' : ' '.repeat(indent) + line))
+  const newLines = [
+    ...allLines.slice(0, firstContentIndex),
+    ...indentedLines,
+    ...allLines.slice(lastContentIndex + 1),
+  ]
+  return replaceEmbeddedText(fileText, valuesOrigin, newLines.join('\n'))
+}
+
+/**
+ * Checks whether a file has an unquoted here-document, and an edit adds characters that a shell or Terraform
+ * may expand there.
+ */
+export function addsExpandableSyntax(oldFileText: string, newFileText: string): boolean {
+  if (!unquotedHereDocumentPattern.test(oldFileText)) return false
+  return countExpandableSyntax(newFileText) > countExpandableSyntax(oldFileText)
+}
+
+function countExpandableSyntax(text: string): number {
+  return text.match(expandableSyntaxPattern)?.length ?? 0
+}
