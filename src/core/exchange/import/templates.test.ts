@@ -24,6 +24,7 @@ test.each<[string, string, unknown]>([
   ['GitHub expressions', 'a: ${{ b.c }}\nd: {{ e }}', { a: '${{ b.c }}', d: '{{ e }}' }],
 ])('reads %s', (_, text, values) => {
   expect(readTemplatedValues(text)).toMatchObject({ ok: true, values })
+  expect(readTemplatedValues(text.replaceAll('\n', '\r\n'))).toMatchObject({ ok: true, values })
 })
 
 test('names the mistake beside the placeholders', () => {

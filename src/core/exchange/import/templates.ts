@@ -117,6 +117,8 @@ function continuesBlockScalar(line: string, headerIndent: number | null): boolea
 
 function convertLine(line: string, indent: number): string {
   if (!hasTag(line)) return line
+  // The carriage return of a Windows line end is not part of the value.
+  if (line.endsWith('\r')) return `${convertLine(line.trimEnd(), indent)}\r`
   const hasOnlyTags = line.replaceAll(tagPattern, '').trim() === ''
   return hasOnlyTags ? commentOutLine(line, indent) : quoteKeyAndValue(removeOuterControlTags(line, indent))
 }
