@@ -189,5 +189,6 @@ function joinOnlyEntry(map: JsonObject): string | null {
   const [entry, ...otherEntries] = Object.entries(map)
   if (!entry || otherEntries.length > 0) return null
   const [name, value] = entry
-  return `${name}=${formatValueForMessage(value)}`
+  const valueText = typeof value === 'string' ? value : JSON.stringify(value)
+  return `${name}=${valueText}`
 }

@@ -86,3 +86,5 @@ k8s-version-and-tag:
   - [{tag: v1.33.1}]
 k8s-version-field:
   - [{k8s.version: v1.33.1}, {at: k8s.version, fixes: [{k8s.version: ~, tag: v1.33.1}]}]
+flag-format:
+  - [{k8s.apiServer.extraArgs: [{--oidc-issuer-url: 'https://login.example.com/realms/platform-engineering'}]}, {fixes: [{safe: true, k8s.apiServer.extraArgs: ['--oidc-issuer-url=https://login.example.com/realms/platform-engineering']}]}]
