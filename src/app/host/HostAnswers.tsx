@@ -20,7 +20,7 @@ import { useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
-import { setCheckConfirmed } from './HostNeeds.tsx'
+import { addConfirmedCheck } from './HostNeeds.tsx'
 import { manualFactMessages as messages } from './host-messages.ts'
 import type { Licence, OptionalFactId } from '../../core/config.ts'
 
@@ -186,7 +186,7 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
  * checks, under a special ID.
  */
 function markAsUnsure(fact: OptionalFactId): void {
-  setCheckConfirmed(getUnsureAnswerId(fact), true)
+  addConfirmedCheck(getUnsureAnswerId(fact))
 }
 
 function buildInputId(fact: OptionalFactId): string {

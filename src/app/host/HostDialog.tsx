@@ -17,125 +17,33 @@ import { HostAnswers } from './HostAnswers.tsx'
 import styles from './HostDialog.module.css'
 import { HostNeeds } from './HostNeeds.tsx'
 import HostSummary from './HostSummary.tsx'
-import { parseHostOutput } from './read-output.ts'
+import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
 import { buildStoreFactsPatch } from './take-facts.ts'
 
-// The dialog "Host cluster". It lists what the configuration needs from the host, reads facts from pasted
-// kubectl output, and lets the user state facts by hand.
+// The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
+// pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters
+// run on the host cluster.
 
-/** Shows the kubectl command, shortened to its first lines until the user expands it. */
-function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element {
-  const [isExpanded, setExpanded] = useState(false)
-  return (
-    <>
-      <div className={classNames(!isExpanded && styles['start'])}>
-        <CommandBlock text={text} />
-      </div>
-      <Button variant="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        {isExpanded ? messages.showLess() : messages.showWholeCommand()}
-      </Button>
-    </>
-  )
-}
-
-/** `showModal` focuses the element with this attribute, which React does not write. */
-const markAutofocus = (field: HTMLTextAreaElement | null): void => field?.setAttribute('autofocus', '')
-
-const createOutputSchema = (isForClusters: boolean) =>
-  z.object({ output: createParserSchema((text: string) => parseHostOutput(text, isForClusters)) })
-
-interface OutputReaderProps {
-  /** Also asks for the virtual clusters that run. */
-  readonly isForClusters?: boolean
-  readonly onRead?: (facts: HostFacts) => void
-}
-
-/**
- * Reads facts about the host cluster from the output of a command. Pasted text is read at once, typed text on
- * request.
- */
-function OutputReader({ isForClusters = false, onRead }: OutputReaderProps): React.JSX.Element {
-  const id = useId()
-  const { host: hostCommand, running: clustersCommand } = hostCommands
-  const { control, handleSubmit, clearErrors, reset } = useForm({
-    resolver: createSchemaResolver(createOutputSchema(isForClusters)),
-    defaultValues: { output: '' },
-    reValidateMode: 'onSubmit',
-  })
-  const { field, fieldState } = useController({ control, name: 'output' })
-  const problem = fieldState.error?.message ?? null
-  const submit = handleSubmit(({ output: facts }) => {
-    dispatchEdit((config) => buildStoreFactsPatch(config, facts, Date.now()))
-    reset()
-    onRead?.(facts)
-  })
-  return (
-    <div className={styles['steps']}>
-      <h3>{messages.runCommand()}</h3>
-      <p>{isForClusters ? messages.commandsAreReadOnly() : messages.commandIsReadOnly()}</p>
-      <ReadingCommand
-        text={isForClusters ? `${hostCommand.text}\n${clustersCommand.text}` : hostCommand.text}
-      />
-      <h3>
-        <label htmlFor={id}>{messages.pasteOutput()}</label>
-      </h3>
-      <textarea
-        id={id}
-        ref={markAutofocus}
-        aria-describedby={`${id}-help`}
-        aria-invalid={problem !== null}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
-        rows={3}
-        value={field.value}
-        onChange={({ target, nativeEvent }) => {
-          field.onChange(target.value)
-          clearErrors()
-          // The input type is `insertFromPaste` or `insertFromDrop`, for example.
-          const isPasted =
-            'inputType' in nativeEvent && String(nativeEvent.inputType).startsWith('insertFrom')
-          if (isPasted) void submit()
-        }}
-      />
-      {problem !== null && (
-        <p role="alert" className={styles['problem']}>
-          <Icon name="error" size={14} />
-          <span>{problem}</span>
-        </p>
-      )}
-      {field.value.trim() !== '' && problem === null && (
-        <Button onClick={() => void submit()}>{messages.checkButton()}</Button>
-      )}
-      <output>
-        <HostSummary />
-      </output>
-      <p id={`${id}-help`}>
-        {messages.outputStaysInBrowser()}{' '}
-        {isForClusters ? messages.commandScopeForRunningCluster() : messages.commandScope()}
-      </p>
-    </div>
-  )
-}
-
-interface HostDialogProps extends Pick<OutputReaderProps, 'isForClusters'> {
+interface HostDialogProps {
   readonly onClose: () => void
+  /** Selects the variant that fills the table of virtual clusters. */
+  readonly isForClusters?: boolean
 }
 
-/** With `isForClusters`, the dialog only reads kubectl output, for the table of virtual clusters. */
-export default function HostDialog({ onClose, isForClusters }: HostDialogProps): React.JSX.Element {
-  const hasHost = useDeploymentMode() === null
-  const onRead = (facts: HostFacts): void => {
-    notify({ tone: 'info', text: messages.checkedCluster(describeHost(facts)) })
-    onClose()
-  }
-  if (isForClusters)
-    return (
-      <Dialog title={messages.titleForRunningCluster()} onClose={onClose} wide>
-        <OutputReader isForClusters onRead={onRead} />
-      </Dialog>
-    )
+interface KubectlOutputFormProps {
+  readonly expectedContent: ExpectedKubectlContent
+  readonly onFactsRead?: (facts: HostFacts) => void
+}
+
+export default function HostDialog(props: HostDialogProps): React.JSX.Element {
+  if (props.isForClusters) return <VirtualClusterListDialog onClose={props.onClose} />
+  return <HostFactsDialog onClose={props.onClose} />
+}
+
+function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.JSX.Element {
+  // Only Standalone and Docker have a deployment mode.
+  const hasHostCluster = useDeploymentMode() === null
   const doneButton = (
     <Button variant="primary" onClick={onClose}>
       {messages.done()}
@@ -143,11 +51,133 @@ export default function HostDialog({ onClose, isForClusters }: HostDialogProps):
   )
   return (
     <Dialog title={messages.title()} onClose={onClose} actions={doneButton} wide>
-      {hasHost && <HostNeeds />}
-      {hasHost && <OutputReader />}
-      <Group title={manualFactMessages.title()} hideTitle={!hasHost}>
+      {hasHostCluster && <HostNeeds />}
+      {hasHostCluster && <KubectlOutputForm expectedContent="host-facts" />}
+      <Group title={manualFactMessages.title()} hideTitle={!hasHostCluster}>
         <HostAnswers />
       </Group>
     </Dialog>
+  )
+}
+
+/** Asks only for kubectl output, and closes as soon as the output was read. */
+function VirtualClusterListDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.JSX.Element {
+  const notifyAndClose = (facts: HostFacts): void => {
+    notify({ tone: 'info', text: messages.checkedCluster(describeHost(facts)) })
+    onClose()
+  }
+  return (
+    <Dialog title={messages.titleForRunningCluster()} onClose={onClose} wide>
+      <KubectlOutputForm expectedContent="virtual-clusters" onFactsRead={notifyAndClose} />
+    </Dialog>
+  )
+}
+
+/**
+ * Shows the kubectl commands, and a field for their output. Pasted text is read at once, whereas typed text
+ * is read when the user presses a button.
+ */
+function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
+  const id = useId()
+  const { outputText, errorMessage, changeOutputText, submit } = useKubectlOutputField(props)
+  const shouldListVirtualClusters = props.expectedContent === 'virtual-clusters'
+  const commandText = shouldListVirtualClusters
+    ? `${hostCommands.host.text}\n${hostCommands.running.text}`
+    : hostCommands.host.text
+  const canSubmit = outputText.trim() !== '' && errorMessage === null
+  return (
+    <div className={styles['steps']}>
+      <h3>{messages.runCommand()}</h3>
+      <p>{shouldListVirtualClusters ? messages.commandsAreReadOnly() : messages.commandIsReadOnly()}</p>
+      <CollapsibleCommand text={commandText} />
+      <h3>
+        <label htmlFor={id}>{messages.pasteOutput()}</label>
+      </h3>
+      <textarea
+        id={id}
+        ref={markAutofocus}
+        aria-describedby={`${id}-help`}
+        aria-invalid={errorMessage !== null}
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        rows={3}
+        value={outputText}
+        onChange={({ target, nativeEvent }) => {
+          changeOutputText(target.value)
+          if (isPasteOrDrop(nativeEvent)) void submit()
+        }}
+      />
+      {errorMessage !== null && (
+        <p role="alert" className={styles['problem']}>
+          <Icon name="error" size={14} />
+          <span>{errorMessage}</span>
+        </p>
+      )}
+      {canSubmit && <Button onClick={() => void submit()}>{messages.checkButton()}</Button>}
+      <output>
+        <HostSummary />
+      </output>
+      <p id={`${id}-help`}>
+        {messages.outputStaysInBrowser()}{' '}
+        {shouldListVirtualClusters ? messages.commandScopeForRunningCluster() : messages.commandScope()}
+      </p>
+    </div>
+  )
+}
+
+/**
+ * Keeps the text of the field. `submit` parses the text, saves its facts in the config, and empties the
+ * field.
+ */
+function useKubectlOutputField({ expectedContent, onFactsRead }: KubectlOutputFormProps) {
+  const textToFactsSchema = createParserSchema((text: string) => parseHostOutput(text, expectedContent))
+  const { control, handleSubmit, clearErrors, reset } = useForm({
+    resolver: createSchemaResolver(z.object({ output: textToFactsSchema })),
+    defaultValues: { output: '' },
+    reValidateMode: 'onSubmit',
+  })
+  const { field, fieldState } = useController({ control, name: 'output' })
+  const changeOutputText = (text: string): void => {
+    field.onChange(text)
+    clearErrors()
+  }
+  const submit = handleSubmit((parsedFields) => {
+    const facts: HostFacts = parsedFields.output
+    dispatchEdit((config) => buildStoreFactsPatch(config, facts, Date.now()))
+    reset()
+    onFactsRead?.(facts)
+  })
+  return {
+    outputText: field.value,
+    errorMessage: fieldState.error?.message ?? null,
+    changeOutputText,
+    submit,
+  }
+}
+
+/** Checks for an input type such as `insertFromPaste` or `insertFromDrop`. */
+function isPasteOrDrop(event: Event): boolean {
+  return 'inputType' in event && String(event.inputType).startsWith('insertFrom')
+}
+
+/** A modal dialog focuses the element with the attribute `autofocus`, which React does not write. */
+function markAutofocus(field: HTMLTextAreaElement | null): void {
+  field?.setAttribute('autofocus', '')
+}
+
+/** Shows only the first lines of a command until the user expands it. */
+function CollapsibleCommand({ text }: { readonly text: string }): React.JSX.Element {
+  const [isExpanded, setExpanded] = useState(false)
+  const collapsedClassName = styles['start']
+  return (
+    <>
+      <div className={classNames(!isExpanded && collapsedClassName)}>
+        <CommandBlock text={text} />
+      </div>
+      <Button variant="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        {isExpanded ? messages.showLess() : messages.showWholeCommand()}
+      </Button>
+    </>
   )
 }

@@ -11,71 +11,88 @@ import styles from './HostDialog.module.css'
 import { countRequiredNodes } from '../base/state/host-needs.ts'
 import { hostRequirementMessages as messages } from './host-messages.ts'
 
-// Lists what the host cluster must have for this configuration, and whether it is known to have it.
+// Lists the requirements that the host cluster must meet for this configuration, and whether it is known to
+// meet them.
 
 /**
- * Stores or removes the user's confirmation of a check. It is kept in the config, because the values file has
- * no place for it.
+ * A requirement, with a command that checks it. `isMet` is null unless pasted kubectl output shows the
+ * result.
  */
-export function setCheckConfirmed(id: string, isConfirmed: boolean): void {
-  const otherIds = getWizardState().config.confirmedChecks.filter((checkId) => checkId !== id)
-  dispatchEdit({ confirmedChecks: isConfirmed ? [...otherIds, id] : otherIds })
+type Requirement = DerivedView['hostCheckResults'][number]
+
+interface RequirementProps {
+  readonly requirement: Requirement
 }
 
-function NodesRequirement({ needed }: { readonly needed: number }): React.JSX.Element {
-  const nodes = useWizard(({ config }) => config.cluster.nodes)
-  let tone: 'plain' | 'warning' | 'ok' = 'plain'
-  if (nodes !== null) tone = nodes < needed ? 'warning' : 'ok'
+export function HostNeeds(): React.JSX.Element | null {
+  const requirements = useWizard(({ view }) => view.hostCheckResults)
+  const requiredNodeCount = useWizard(({ view }) => countRequiredNodes(view.effective))
+  if (requirements.length === 0 && requiredNodeCount === 1) return null
   return (
-    <LabelledRow title={messages.nodesOrMore(needed)}>
-      <VerdictLine tone={tone}>
-        {nodes === null ? messages.notChecked() : messages.hostNodeCount(nodes)}
-      </VerdictLine>
+    <Group title={messages.title()}>
+      <Panel>
+        {requiredNodeCount > 1 && <NodeCountRow requiredNodeCount={requiredNodeCount} />}
+        {requirements.map((requirement) => (
+          <RequirementRow key={requirement.id} requirement={requirement} />
+        ))}
+      </Panel>
+    </Group>
+  )
+}
+
+/**
+ * Records that the user has confirmed something. The confirmation is kept in the config, because the values
+ * file has no place for it.
+ */
+export function addConfirmedCheck(id: string): void {
+  dispatchEdit({ confirmedChecks: [...listOtherConfirmedIds(id), id] })
+}
+
+function removeConfirmedCheck(id: string): void {
+  dispatchEdit({ confirmedChecks: listOtherConfirmedIds(id) })
+}
+
+function listOtherConfirmedIds(excludedId: string): readonly string[] {
+  return getWizardState().config.confirmedChecks.filter((id) => id !== excludedId)
+}
+
+function NodeCountRow({ requiredNodeCount }: { readonly requiredNodeCount: number }): React.JSX.Element {
+  const hostNodeCount = useWizard(({ config }) => config.cluster.nodes)
+  return (
+    <LabelledRow title={messages.nodesOrMore(requiredNodeCount)}>
+      {hostNodeCount === null ? (
+        <VerdictLine tone="plain">{messages.notChecked()}</VerdictLine>
+      ) : (
+        <VerdictLine tone={hostNodeCount < requiredNodeCount ? 'warning' : 'ok'}>
+          {messages.hostNodeCount(hostNodeCount)}
+        </VerdictLine>
+      )}
     </LabelledRow>
   )
 }
 
-/** If the kubectl output does not show whether a requirement is met, the user can confirm it. */
-function Requirement({
-  check,
-}: {
-  readonly check: DerivedView['hostCheckResults'][number]
-}): React.JSX.Element {
-  // `isMet` is null if it is not known. `help` is a command that adds what is missing, and `help.other` is
-  // the same for another kind of host cluster.
-  const { id, title, command, help, isMet } = check
-  const isConfirmed = useWizard(({ config }) => config.confirmedChecks.includes(id))
-  const [isOpen, setOpen] = useState(false)
+/** Shows whether a requirement is met. If that is not known, the user can confirm it by hand. */
+function RequirementRow({ requirement }: RequirementProps): React.JSX.Element {
+  const { id, title, isMet } = requirement
+  const [areCommandsOpen, setCommandsOpen] = useState(false)
   const inputId = `host-need-${encodeURIComponent(id)}`
-  const note = isMet !== true && (
-    <Button variant="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-      {isMet === false && help ? messages.howToAdd() : messages.howToCheck()}
+  const isResultUnknown = isMet === null
+  const needsAttention = isMet !== true
+  const canOfferAddCommand = isMet === false && Boolean(requirement.help)
+  const toggleButton = (
+    <Button variant="link" aria-expanded={areCommandsOpen} onClick={() => setCommandsOpen(!areCommandsOpen)}>
+      {canOfferAddCommand ? messages.howToAdd() : messages.howToCheck()}
     </Button>
   )
-  const below = isOpen && isMet !== true && (
-    <div className={styles['help']}>
-      <CommandBlock text={command} />
-      {help && <p>{messages.ifMissing()}</p>}
-      {[help, help?.otherHostVariant].map(
-        (helpCommand) =>
-          helpCommand && (
-            <CommandBlock key={helpCommand.label} text={helpCommand.text} note={helpCommand.label} />
-          ),
-      )}
-    </div>
-  )
   return (
-    <LabelledRow title={title} htmlFor={isMet === null ? inputId : undefined} note={note} below={below}>
-      {isMet === null ? (
-        <SelectInput
-          id={inputId}
-          value={isConfirmed ? 'yes' : ''}
-          options={[
-            { value: '', label: messages.notChecked() },
-            { value: 'yes', label: messages.confirmed() },
-          ]}
-          onChange={({ target }) => setCheckConfirmed(id, target.value !== '')}
-        />
+    <LabelledRow
+      title={title}
+      htmlFor={isResultUnknown ? inputId : undefined}
+      note={needsAttention && toggleButton}
+      below={needsAttention && areCommandsOpen && <RequirementCommands requirement={requirement} />}
+    >
+      {isResultUnknown ? (
+        <ConfirmationSelect requirementId={id} inputId={inputId} />
       ) : (
         <VerdictLine tone={isMet ? 'ok' : 'warning'}>
           {isMet ? messages.found() : messages.missing()}
@@ -85,18 +102,43 @@ function Requirement({
   )
 }
 
-export function HostNeeds(): React.JSX.Element | null {
-  const checks = useWizard(({ view }) => view.hostCheckResults)
-  const nodes = useWizard(({ view }) => countRequiredNodes(view.effective))
-  if (checks.length === 0 && nodes === 1) return null
+interface ConfirmationSelectProps {
+  readonly requirementId: string
+  readonly inputId: string
+}
+
+function ConfirmationSelect({ requirementId, inputId }: ConfirmationSelectProps): React.JSX.Element {
+  const isConfirmed = useWizard(({ config }) => config.confirmedChecks.includes(requirementId))
+  const notCheckedOption = { value: '', label: messages.notChecked() }
+  const confirmedOption = { value: 'yes', label: messages.confirmed() }
   return (
-    <Group title={messages.title()}>
-      <Panel>
-        {nodes > 1 && <NodesRequirement needed={nodes} />}
-        {checks.map((check) => (
-          <Requirement key={check.id} check={check} />
-        ))}
-      </Panel>
-    </Group>
+    <SelectInput
+      id={inputId}
+      value={isConfirmed ? confirmedOption.value : notCheckedOption.value}
+      options={[notCheckedOption, confirmedOption]}
+      onChange={({ target }) => {
+        if (target.value === notCheckedOption.value) removeConfirmedCheck(requirementId)
+        else addConfirmedCheck(requirementId)
+      }}
+    />
+  )
+}
+
+/**
+ * Shows the command that checks a requirement, and the commands that add what is missing, if there are any.
+ */
+function RequirementCommands({ requirement }: RequirementProps): React.JSX.Element {
+  const checkCommandText = requirement.command
+  const addCommand = requirement.help
+  const addCommandForOtherHosts = addCommand?.otherHostVariant
+  return (
+    <div className={styles['help']}>
+      <CommandBlock text={checkCommandText} />
+      {addCommand && <p>{messages.ifMissing()}</p>}
+      {addCommand && <CommandBlock key={addCommand.label} text={addCommand.text} note={addCommand.label} />}
+      {addCommandForOtherHosts && (
+        <CommandBlock text={addCommandForOtherHosts.text} note={addCommandForOtherHosts.label} />
+      )}
+    </div>
   )
 }

@@ -15,34 +15,40 @@ import { hostCheckMessages as messages } from './host-messages.ts'
 import { buildForgetFactsPatch } from './take-facts.ts'
 
 /**
- * Summarises the facts that were read from the host cluster in one line. Below it, lists the user's answers
- * that differ from them, and the facts that are missing.
+ * Summarises in one line the facts that were read from the host cluster with kubectl, and their age. Below
+ * that line, it lists the user's answers that differ from the facts, and the facts that are still unknown.
  */
 export default function HostSummary(): React.JSX.Element | null {
-  const { host, cluster } = useWizard((state) => state.config)
-  // `reading` records when the kubectl output was pasted. Without it, no age is shown.
-  const readingTime = host?.reading?.at ?? 0
-  const age = useAge(readingTime)
-  if (!host) return null
-  const differingAnswers = describeDifferingAnswers(cluster, host)
-  const unreadFacts = describeUnreadFacts(host)
+  const config = useWizard((state) => state.config)
+  const hostFacts = config.host
+  const userAnswers = config.cluster
+  const lastRead = hostFacts?.reading
+  // A hook must always be called. Without a time of the last read, its result is not shown.
+  const ageMs = useAge(lastRead?.at ?? 0)
+  if (!hostFacts) return null
+  const differingAnswersText = describeDifferingAnswers(userAnswers, hostFacts)
+  const unknownFactsText = describeUnreadFacts(hostFacts)
   return (
     <div className={styles['summary']}>
       <div>
         <p>
-          {describeHost(host)}
-          {host.reading && <span data-old={isHostReadingOld(age)}>, {describeAge(age)}</span>}
+          {describeHost(hostFacts)}
+          {lastRead && <span data-old={isHostReadingOld(ageMs)}>, {describeAge(ageMs)}</span>}
         </p>
         <Button
           variant="link"
           aria-label={messages.forgetAll()}
-          onClick={() => runKeepingFocus(() => dispatchEdit((config) => buildForgetFactsPatch(config)))}
+          onClick={() => runKeepingFocus(forgetHostFacts)}
         >
           {messages.forget()}
         </Button>
       </div>
-      {differingAnswers && <p>{messages.overriddenByAnswers(differingAnswers)}</p>}
-      {unreadFacts && <p>{messages.unknownFacts(unreadFacts)}</p>}
+      {differingAnswersText && <p>{messages.overriddenByAnswers(differingAnswersText)}</p>}
+      {unknownFactsText && <p>{messages.unknownFacts(unknownFactsText)}</p>}
     </div>
   )
+}
+
+function forgetHostFacts(): void {
+  dispatchEdit((config) => buildForgetFactsPatch(config))
 }

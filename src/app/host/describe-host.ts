@@ -5,92 +5,116 @@ import { platforms } from '../../wizard/form/conditions.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 import type { StatedClusterFacts } from '../../core/config.ts'
 
-// Describes the facts that were read from the host cluster with kubectl, and how old they are.
+// Builds the texts that describe the facts that were read from the host cluster with kubectl, and their age.
 
 /** The platform, Kubernetes version, number of nodes and number of zones. Each is null if it is not known. */
-type HostAnswers = ReturnType<typeof summariseHostCluster>
+type HostOverview = ReturnType<typeof summariseHostCluster>
 
-/** `GKE, Kubernetes 1.34, 3 nodes in 3 zones`, without what is not known. */
-function describeAnswers(
-  { platform, kubeVersion, nodes, zones }: HostAnswers,
-  countNodes = messages.nodes,
-): string {
-  const title = platforms.find(({ id }) => id === platform)?.title
-  let size: string | null = null
-  if (nodes !== null) size = countNodes(nodes)
-  else if (zones) size = messages.zones(zones)
-  return [
-    title && translate(title),
-    kubeVersion && messages.kubernetes(kubeVersion),
-    size && nodes !== null && zones ? messages.nodesInZones(size, zones) : size,
-  ]
-    .filter(Boolean)
-    .join(', ')
-}
+/** A fact that has a name for users. It is a field of `HostFacts`, except for `zones`. */
+type NamedFactId = keyof typeof messages.factNames
 
-/** The host cluster in one line. */
-export function describeHost(facts: HostFacts): string {
-  const answers = summariseHostCluster(facts)
-  const areAllNodesUsable = answers.nodes === facts.nodes?.length
-  return (
-    describeAnswers(answers, areAllNodesUsable ? messages.nodes : messages.usableNodes) ||
-    messages.unnamedCluster()
-  )
-}
-
-/** Returns `1.35` for `v1.35.2`. */
-const parseMinor = (version: string | null): string | undefined => /\d+\.\d+/.exec(version ?? '')?.[0]
-
-/** Answers of the user that differ from the cluster, in the same words; empty if there are none. */
-export function describeDifferingAnswers(cluster: StatedClusterFacts, facts: HostFacts): string {
-  const readFacts = summariseHostCluster(facts)
-  const pickIfDifferent = <Id extends keyof HostAnswers>(id: Id): StatedClusterFacts[Id] | null =>
-    readFacts[id] === null || cluster[id] === readFacts[id] ? null : cluster[id]
-  const isSameMinor = parseMinor(cluster.kubeVersion) === parseMinor(readFacts.kubeVersion)
-  return describeAnswers({
-    platform: pickIfDifferent('platform'),
-    kubeVersion: isSameMinor ? null : pickIfDifferent('kubeVersion'),
-    nodes: pickIfDifferent('nodes'),
-    zones: pickIfDifferent('zones'),
-  })
-}
-
-/** Describes the facts that the output lacks; empty if it is complete. */
-export function describeUnreadFacts(facts: HostFacts): string {
-  const withZones = { ...facts, zones: facts.nodes && summariseHostCluster(facts).zones }
-  const ids = Object.keys(messages.factNames) as (keyof typeof messages.factNames)[]
-  // If the nodes are unknown, the zones are not named as well.
-  return ids
-    .filter((id) => withZones[id] === null && !(id === 'zones' && facts.nodes === null))
-    .map((id) => messages.factNames[id]())
-    .join(', ')
-}
+type NodeCountFormatter = (nodeCount: number) => string
 
 const minuteMs = 60_000
-const units = [
-  ['day', 24 * 60 * minuteMs],
-  ['hour', 60 * minuteMs],
-  ['minute', minuteMs],
+const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
+
+const timeUnitsLargestFirst = [
+  { name: 'day', lengthMs: dayMs },
+  { name: 'hour', lengthMs: hourMs },
+  { name: 'minute', lengthMs: minuteMs },
 ] as const
 
-/** `checked 5 minutes ago` */
-export function describeAge(ageMs: number): string {
-  // Use the largest unit that fits. A negative number means the past.
-  const [unit, lengthMs] = units.find(([, unitMs]) => ageMs >= unitMs) ?? []
-  if (!unit) return messages.checkedJustNow()
-  const formatter = new Intl.RelativeTimeFormat(getLanguageId())
-  return messages.checkedAgo(formatter.format(-Math.floor(ageMs / lengthMs), unit))
+/** Matches `1.35` in `v1.35.2`. */
+const kubeMinorPattern = /\d+\.\d+/
+
+/** Describes the host cluster in one line, such as `GKE, Kubernetes 1.34, 3 nodes in 3 zones`. */
+export function describeHost(facts: HostFacts): string {
+  const overview = summariseHostCluster(facts)
+  // The overview counts only the usable nodes.
+  const areAllNodesUsable = overview.nodes === facts.nodes?.length
+  const formatNodeCount = areAllNodesUsable ? messages.nodes : messages.usableNodes
+  return describeOverview(overview, formatNodeCount) || messages.unnamedCluster()
 }
 
-/** Nodes come and go, so older facts are marked. */
-export const isHostReadingOld = (ageMs: number): boolean => ageMs >= 24 * 60 * minuteMs
+/**
+ * Describes the user's answers that contradict the facts, such as `GKE, 5 nodes`. Returns an empty string if
+ * there are none.
+ */
+export function describeDifferingAnswers(userAnswers: StatedClusterFacts, facts: HostFacts): string {
+  const overview = summariseHostCluster(facts)
+  function findDifferingAnswer<Id extends keyof HostOverview>(id: Id): StatedClusterFacts[Id] | null {
+    const isDifferent = overview[id] !== null && userAnswers[id] !== overview[id]
+    return isDifferent ? userAnswers[id] : null
+  }
+  const isSameKubeMinor = parseKubeMinor(userAnswers.kubeVersion) === parseKubeMinor(overview.kubeVersion)
+  const differingAnswers: HostOverview = {
+    platform: findDifferingAnswer('platform'),
+    kubeVersion: isSameKubeMinor ? null : findDifferingAnswer('kubeVersion'),
+    nodes: findDifferingAnswer('nodes'),
+    zones: findDifferingAnswer('zones'),
+  }
+  return describeOverview(differingAnswers, messages.nodes)
+}
 
-/** Returns the milliseconds since a timestamp, updated every minute. */
-export function useAge(since: number): number {
-  const [now, setNow] = useState(Date.now)
+/**
+ * Names the facts that the kubectl output lacked, such as `zones, quotas`. Returns an empty string if there
+ * are none.
+ */
+export function describeUnreadFacts(facts: HostFacts): string {
+  const factIds = Object.keys(messages.factNames) as NamedFactId[]
+  const unknownFactIds = factIds.filter((id) => shouldReportAsUnknown(id, facts))
+  return unknownFactIds.map((id) => messages.factNames[id]()).join(', ')
+}
+
+/** Returns a text such as `checked 5 minutes ago`. */
+export function describeAge(ageMs: number): string {
+  const unit = timeUnitsLargestFirst.find(({ lengthMs }) => ageMs >= lengthMs)
+  if (!unit) return messages.checkedJustNow()
+  const unitCount = Math.floor(ageMs / unit.lengthMs)
+  const formatter = new Intl.RelativeTimeFormat(getLanguageId())
+  // A negative number means the past.
+  return messages.checkedAgo(formatter.format(-unitCount, unit.name))
+}
+
+/** Facts count as old after a day, because nodes come and go. */
+export const isHostReadingOld = (ageMs: number): boolean => ageMs >= dayMs
+
+/** Returns the time since a timestamp, and updates it every minute. */
+export function useAge(timestampMs: number): number {
+  const [nowMs, setNowMs] = useState(Date.now)
   useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), minuteMs)
+    const timer = setInterval(() => setNowMs(Date.now()), minuteMs)
     return () => clearInterval(timer)
   }, [])
-  return now - since
+  return nowMs - timestampMs
+}
+
+/** Joins the known parts of an overview with commas. */
+function describeOverview(overview: HostOverview, formatNodeCount: NodeCountFormatter): string {
+  const platformTitle = platforms.find(({ id }) => id === overview.platform)?.title
+  const sizeText = describeSize(overview, formatNodeCount)
+  const parts: string[] = []
+  if (platformTitle) parts.push(translate(platformTitle))
+  if (overview.kubeVersion) parts.push(messages.kubernetes(overview.kubeVersion))
+  if (sizeText) parts.push(sizeText)
+  return parts.join(', ')
+}
+
+/** Returns `3 nodes in 2 zones`, `3 nodes` or `2 zones`, or null if neither number is known. */
+function describeSize(overview: HostOverview, formatNodeCount: NodeCountFormatter): string | null {
+  const { nodes: nodeCount, zones: zoneCount } = overview
+  if (nodeCount === null) return zoneCount ? messages.zones(zoneCount) : null
+  const nodesText = formatNodeCount(nodeCount)
+  return zoneCount ? messages.nodesInZones(nodesText, zoneCount) : nodesText
+}
+
+function shouldReportAsUnknown(factId: NamedFactId, facts: HostFacts): boolean {
+  if (factId !== 'zones') return facts[factId] === null
+  // The zones are counted from the nodes. If the nodes are unknown, it is enough to report the nodes.
+  return facts.nodes !== null && summariseHostCluster(facts).zones === null
+}
+
+function parseKubeMinor(kubeVersion: string | null): string | undefined {
+  return kubeMinorPattern.exec(kubeVersion ?? '')?.[0]
 }

@@ -8,21 +8,24 @@ import { hostCheckMessages as messages } from './host-messages.ts'
 const kubectlErrorPattern =
   /connection to the server|unable to connect|no route to host|i\/o timeout|must be logged in|unauthorized|forbidden|command not found|not recognized/i
 
-/**
- * Returns the facts in the text, or why there are none. With `isForClusters`, the text must have the list of
- * virtual clusters.
- */
-export function parseHostOutput(text: string, isForClusters: boolean): Parsed<HostFacts> {
+/** What the output must contain: any fact about the host cluster, or the list of its virtual clusters. */
+export type ExpectedKubectlContent = 'host-facts' | 'virtual-clusters'
+
+/** Returns the facts in the text, or an error message for the user. */
+export function parseHostOutput(text: string, expectedContent: ExpectedKubectlContent): Parsed<HostFacts> {
   const result = readHost(text)
   if (!result.ok) return { ok: false, reason: result.message }
   const { facts } = result
-  if (facts.isVirtual) return { ok: false, reason: messages.virtualClusterOutputError() }
-  const { virtualClusters, ...hostFacts } = facts
-  // A fact is null if the text does not have it.
-  const expectedFacts = isForClusters ? [virtualClusters] : Object.values(hostFacts)
-  if (expectedFacts.some((fact) => fact !== null)) return { ok: true, value: facts }
-  return {
-    ok: false,
-    reason: kubectlErrorPattern.test(text) ? messages.noConnectionError() : messages.unreadableOutputError(),
-  }
+  const wasRunInVirtualCluster = facts.isVirtual
+  if (wasRunInVirtualCluster) return { ok: false, reason: messages.virtualClusterOutputError() }
+  if (hasExpectedContent(facts, expectedContent)) return { ok: true, value: facts }
+  if (kubectlErrorPattern.test(text)) return { ok: false, reason: messages.noConnectionError() }
+  return { ok: false, reason: messages.unreadableOutputError() }
+}
+
+function hasExpectedContent(facts: HostFacts, expectedContent: ExpectedKubectlContent): boolean {
+  // A fact is null if the text does not contain it.
+  const { virtualClusters, ...otherFacts } = facts
+  if (expectedContent === 'virtual-clusters') return virtualClusters !== null
+  return Object.values(otherFacts).some((fact) => fact !== null)
 }

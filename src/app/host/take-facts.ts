@@ -4,47 +4,52 @@ import {
   type HostReadRecord,
   mergeHostFacts,
 } from '../../core/cluster/host/index.ts'
-import type { ConfigPatch, Config, StatedClusterFacts } from '../../core/config.ts'
+import type { ConfigPatch, Config } from '../../core/config.ts'
 
-// Builds the config patches that store or remove the facts read from a host cluster. The facts also fill in
-// the questions about the host (platform, version, nodes and zones) that the user has not answered.
+// Builds the patches that add or remove the facts that kubectl has reported about a host cluster. The facts
+// are kept in `config.host`. They also fill in the form's questions about the host cluster, whose answers are
+// kept in `config.cluster`, but they never replace an answer of the user.
 
-const hostQuestions = ['platform', 'kubeVersion', 'nodes', 'zones'] as const
+const hostQuestionIds = ['platform', 'kubeVersion', 'nodes', 'zones'] as const
 
-/** Lists the questions whose answers came from the facts, except those that the user has changed since. */
-function listAutoFilledQuestions({ cluster, host }: Config): HostReadRecord['answers'] {
-  const answersFromFacts = host && summariseHostCluster(host)
-  return host?.reading?.answers.filter((id) => cluster[id] === answersFromFacts?.[id]) ?? []
+type HostQuestionId = (typeof hostQuestionIds)[number]
+
+/**
+ * Merges new facts into the earlier ones. Fills in each question that has no answer, or whose answer came
+ * from the earlier facts.
+ */
+export function buildStoreFactsPatch(config: Config, newFacts: HostFacts, readTimeMs: number): ConfigPatch {
+  const allFacts = config.host ? mergeHostFacts(config.host, newFacts) : newFacts
+  const answersFromFacts = summariseHostCluster(allFacts)
+  const fillableQuestionIds = listFillableQuestionIds(config)
+  const newAnswers = Object.fromEntries(fillableQuestionIds.map((id) => [id, answersFromFacts[id] ?? null]))
+  const autoFilledQuestionIds = fillableQuestionIds.filter((id) => answersFromFacts[id] !== null)
+  const readRecord: HostReadRecord = { at: readTimeMs, answers: autoFilledQuestionIds }
+  return { cluster: newAnswers, host: { ...allFacts, reading: readRecord } }
+}
+
+/** Removes the facts, and resets the answers that came from the facts to null, which means "not known". */
+export function buildForgetFactsPatch(config: Config): ConfigPatch {
+  const clearedAnswers = Object.fromEntries(listAutoFilledQuestionIds(config).map((id) => [id, null]))
+  return { cluster: clearedAnswers, host: null }
+}
+
+function listFillableQuestionIds(config: Config): readonly HostQuestionId[] {
+  const autoFilledQuestionIds = listAutoFilledQuestionIds(config)
+  return hostQuestionIds.filter((id) => {
+    const isUnanswered = config.cluster[id] === null
+    return isUnanswered || autoFilledQuestionIds.includes(id)
+  })
 }
 
 /**
- * Copies the answers to some questions. An answer that `source` lacks becomes null, which means not known.
+ * Lists the questions that were filled in from the facts, and whose answers the user has not changed since.
  */
-const pickAnswers = (
-  source: Partial<StatedClusterFacts>,
-  ids: HostReadRecord['answers'],
-): Partial<StatedClusterFacts> => Object.fromEntries(ids.map((id) => [id, source[id] ?? null]))
-
-/**
- * Adds the facts to those read earlier. `reading` records the time, and which questions were filled in from
- * them.
- */
-export function buildStoreFactsPatch(config: Config, facts: HostFacts, readTime: number): ConfigPatch {
-  const host = config.host ? mergeHostFacts(config.host, facts) : facts
-  const answersFromFacts = summariseHostCluster(host)
-  const autoFilled = listAutoFilledQuestions(config)
-  const fillableQuestions = hostQuestions.filter(
-    (id) => config.cluster[id] === null || autoFilled.includes(id),
-  )
-  const answers = fillableQuestions.filter((id) => answersFromFacts[id] !== null)
-  return {
-    cluster: pickAnswers(answersFromFacts, fillableQuestions),
-    host: { ...host, reading: { at: readTime, answers } },
-  }
+function listAutoFilledQuestionIds(config: Config): readonly HostQuestionId[] {
+  const facts = config.host
+  if (!facts?.reading) return []
+  const currentAnswers = config.cluster
+  const answersFromFacts = summariseHostCluster(facts)
+  const recordedQuestionIds = facts.reading.answers
+  return recordedQuestionIds.filter((id) => currentAnswers[id] === answersFromFacts[id])
 }
-
-/** Removes the facts, and the answers that come from them. */
-export const buildForgetFactsPatch = (config: Config): ConfigPatch => ({
-  cluster: pickAnswers({}, listAutoFilledQuestions(config)),
-  host: null,
-})

@@ -10,27 +10,65 @@ import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 const DropHint = createLazyComponent(() => import('./DropHint.tsx'), { fallback: null })
 
 /**
- * Copies the content first, because the browser empties `data` after the event, which may be before the
- * import code has loaded.
+ * Shows a hint while something is dragged over the page. This component is not loaded lazily: without its
+ * listeners, the browser would leave the page to display a dropped file.
  */
-function importTransfer(data: DataTransfer): void {
-  const folders = [...data.items]
-    .map((item) => item.webkitGetAsEntry())
-    .filter((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true)
-  const dropped = { files: [...data.files], folders, text: data.getData('text/plain') }
-  void Promise.all([import('./take-files.ts'), waitForLocale().catch(reportLoadFailure)]).then(
-    ([{ openDroppedContent }]) => openDroppedContent(dropped),
-    reportLoadFailure,
+export function DropZone(): React.JSX.Element | null {
+  const [isHintShown, setHintShown] = useState(false)
+  useEffect(() => {
+    const unmountController = new AbortController()
+    const { signal } = unmountController
+    listenForDrags(setHintShown, signal)
+    window.addEventListener('paste', importPastedContent, { signal })
+    return () => unmountController.abort()
+  }, [])
+  if (!isHintShown) return null
+  return (
+    <LazyPart shouldHideInlineError>
+      <DropHint />
+    </LazyPart>
   )
 }
 
-/** An open dialog must be answered first. */
-const isNoDialogOpen = (): boolean => !document.querySelector('dialog[open]')
+function listenForDrags(setHintShown: (isShown: boolean) => void, signal: AbortSignal): void {
+  // This is true while text is dragged within the page, usually to another field.
+  let isDragFromThisPage = false
 
-function onPaste(event: ClipboardEvent): void {
+  function handleDragOverOrDrop(event: DragEvent): void {
+    const { dataTransfer, target } = event
+    if (!shouldHandleTransfer(dataTransfer, target, isDragFromThisPage)) {
+      setHintShown(false)
+      return
+    }
+    const canImport = !isDialogOpen()
+    const isDrop = event.type === 'drop'
+    setHintShown(canImport && !isDrop)
+    // Prevent the default even if nothing can be imported, because the browser would navigate to the dropped
+    // file.
+    event.preventDefault()
+    event.stopPropagation()
+    if (!dataTransfer) return
+    dataTransfer.dropEffect = canImport ? 'copy' : 'none'
+    if (isDrop && canImport) importTransfer(dataTransfer)
+  }
+
+  function handleDragLeave(event: DragEvent): void {
+    const hasLeftWindow = event.relatedTarget === null
+    if (hasLeftWindow) setHintShown(false)
+  }
+
+  const options = { capture: true, signal }
+  window.addEventListener('dragstart', () => (isDragFromThisPage = true), options)
+  window.addEventListener('dragend', () => (isDragFromThisPage = false), options)
+  window.addEventListener('dragover', handleDragOverOrDrop, options)
+  window.addEventListener('drop', handleDragOverOrDrop, options)
+  window.addEventListener('dragleave', handleDragLeave, options)
+}
+
+function importPastedContent(event: ClipboardEvent): void {
   const { clipboardData, target } = event
-  if (!clipboardData || !isNoDialogOpen()) return
-  // Only a drag can be told to come from this page.
+  if (!clipboardData || isDialogOpen()) return
+  // We cannot know where pasted content was copied, so it always counts as coming from outside.
   const isFromThisPage = false
   if (!shouldHandleTransfer(clipboardData, target, isFromThisPage)) return
   event.preventDefault()
@@ -38,50 +76,21 @@ function onPaste(event: ClipboardEvent): void {
 }
 
 /**
- * Shows a hint while something is dragged over the page. It is part of the first load: without its listeners,
- * the browser would leave the page for a dropped file.
+ * Copies the content, loads the import code, and opens the copy. The browser empties `data` after the event,
+ * which may be before that code has loaded.
  */
-export function DropZone(): React.JSX.Element | null {
-  const [isOver, setIsOver] = useState(false)
-  useEffect(() => {
-    const cleanup = new AbortController()
-    const { signal } = cleanup
-    // True while text is dragged within the page, usually to another field.
-    let isDragFromThisPage = false
-    const onDrag = (event: DragEvent): void => {
-      const { dataTransfer, target, type } = event
-      const isHandled = shouldHandleTransfer(dataTransfer, target, isDragFromThisPage)
-      const isDrop = isHandled && type === 'drop'
-      setIsOver(isHandled && isNoDialogOpen() && !isDrop)
-      if (!isHandled) return
-      // Always prevent the default: the browser would navigate to the dropped file.
-      event.preventDefault()
-      event.stopPropagation()
-      if (dataTransfer) dataTransfer.dropEffect = isNoDialogOpen() ? 'copy' : 'none'
-      if (isDrop && isNoDialogOpen() && dataTransfer) importTransfer(dataTransfer)
-    }
-    const listen = (
-      type: 'dragstart' | 'dragend' | 'dragover' | 'dragleave' | 'drop',
-      handler: (event: DragEvent) => void,
-    ): void => window.addEventListener(type, handler, { capture: true, signal })
-    listen('dragstart', () => {
-      isDragFromThisPage = true
-    })
-    listen('dragend', () => {
-      isDragFromThisPage = false
-    })
-    listen('dragover', onDrag)
-    listen('drop', onDrag)
-    listen('dragleave', (event) => {
-      // There is no related target when the pointer leaves the window.
-      if (event.relatedTarget === null) setIsOver(false)
-    })
-    window.addEventListener('paste', onPaste, { signal })
-    return () => cleanup.abort()
-  }, [])
-  return isOver ? (
-    <LazyPart shouldHideInlineError>
-      <DropHint />
-    </LazyPart>
-  ) : null
+function importTransfer(data: DataTransfer): void {
+  const folders = [...data.items]
+    .map((item) => item.webkitGetAsEntry())
+    .filter((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true)
+  const content = { files: [...data.files], folders, text: data.getData('text/plain') }
+  void Promise.all([import('./take-files.ts'), waitForLocale().catch(reportLoadFailure)]).then(
+    ([{ openDroppedContent }]) => openDroppedContent(content),
+    reportLoadFailure,
+  )
+}
+
+/** Nothing is imported while a dialog is open, because the user must answer the dialog first. */
+function isDialogOpen(): boolean {
+  return document.querySelector('dialog[open]') !== null
 }

@@ -1,26 +1,45 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 
-// Suggests the chart minor version for imported values. `fits` lists the versions that have all of their
-// keys, latest first, and `target` is the version that the import chose.
+/**
+ * These inputs are read from a cluster: the config Secret of a virtual cluster, the text in that Secret, and
+ * the output of Helm.
+ */
+const kindsFromCluster: ReadonlySet<ImportedRelease['kind']> = new Set([
+  'config-secret',
+  'config-text',
+  'helm-output',
+])
 
-/** Checks whether the import had all values including the defaults, which reveal their chart version. */
-function hasCompleteValues({ kind, valuesFileText, notes }: ImportedRelease): boolean {
-  const isFromCluster = kind === 'config-secret' || kind === 'config-text' || kind === 'helm-output'
-  // A note without a path says that the values as a whole were changed. No text is kept for such values.
-  const wasChangedAsWhole = notes.some((note) => note.kind === 'changed' && note.path.length === 0)
-  return valuesFileText === null && isFromCluster && wasChangedAsWhole
+/**
+ * Suggests the chart minor with which the page should open imported values. `currentMinor` is the one that
+ * the page shows now.
+ */
+export function suggestImportMinor(imported: ImportedRelease, currentMinor: string): string {
+  const { declaredChart, compatibleMinors } = imported
+  const minorChosenByImport = imported.targetMinor
+
+  // The imported text names its chart version.
+  if (declaredChart) return declaredChart.minor
+
+  // Chart defaults reveal their version, so the import has recognised it.
+  if (includedChartDefaults(imported)) return minorChosenByImport
+
+  // A minor is compatible if it accepts every key of the values.
+  if (compatibleMinors.includes(currentMinor)) return currentMinor
+  const [newestCompatibleMinor] = compatibleMinors
+  if (newestCompatibleMinor !== undefined) return newestCompatibleMinor
+
+  // Values in the format before 0.20 were converted for the minor that the import chose.
+  const wasConverted = imported.convertedFromDistro !== null
+  return wasConverted ? minorChosenByImport : currentMinor
 }
 
 /**
- * A version that the text states comes first. Otherwise, this returns the version on the page if it has every
- * key, or else the latest version that does. If none does, the version on the page is kept, unless the values
- * were converted from the old format for `target`.
+ * Checks whether the input had all values, including the chart defaults. The import has no field for this. It
+ * reduces such values to the overrides, says so in a note that has no path, and drops the original text.
  */
-export function suggestImportMinor(imported: ImportedRelease, currentMinor: string): string {
-  const { declaredChart, compatibleMinors, targetMinor } = imported
-  if (declaredChart) return declaredChart.minor
-  if (hasCompleteValues(imported)) return targetMinor
-  if (compatibleMinors.includes(currentMinor)) return currentMinor
-  const wasConverted = imported.convertedFromDistro !== null
-  return compatibleMinors[0] ?? (wasConverted ? targetMinor : currentMinor)
+function includedChartDefaults({ kind, valuesFileText, notes }: ImportedRelease): boolean {
+  const wasTextDropped = valuesFileText === null
+  const hasNoteAboutAllValues = notes.some((note) => note.kind === 'changed' && note.path.length === 0)
+  return kindsFromCluster.has(kind) && wasTextDropped && hasNoteAboutAllValues
 }

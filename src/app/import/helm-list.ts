@@ -7,20 +7,26 @@ export interface ListedRelease {
 }
 
 /**
- * Matches name, namespace and revision. It allows only names that Helm accepts, because they become part of
- * commands.
+ * Matches the name, namespace and revision at the start of a row, such as `team-a  vcluster-team-a  3 `. It
+ * allows only names that Helm accepts, because they become part of commands.
  */
-const rowStartPattern = /^([a-z\d][a-z\d.-]*)\s+([a-z\d][a-z\d-]*)\s+\d+\s/
+const rowStartPattern = /^(?<name>[a-z\d][a-z\d.-]*)\s+(?<namespace>[a-z\d][a-z\d-]*)\s+\d+\s/
 /** Matches the CHART column, such as `vcluster-0.36.1` or `vcluster-k8s-0.19.7`. */
 const vclusterChartPattern = /\svcluster(?:-pro)?(?:-(?:k8s|k0s|eks))?-v?\d+\.\d+\.\d/
 /** Matches a line that begins values, such as `USER-SUPPLIED VALUES:` or `controlPlane:`. */
 const valuesPattern = /^(?:[A-Z-]+ VALUES|[a-z]\w*):(?:\s|$)/m
 
-/** Returns an empty list if the text also has values, because those can be opened directly. */
+/**
+ * Lists the releases of a vCluster chart in the table. Returns an empty list if the text also has values,
+ * because values can be opened directly.
+ */
 export function parseHelmList(text: string): readonly ListedRelease[] {
   if (valuesPattern.test(text)) return []
-  return text.split('\n').flatMap((line) => {
-    const [, name, namespace] = rowStartPattern.exec(line.trim()) ?? []
-    return name && namespace && vclusterChartPattern.test(line) ? [{ name, namespace }] : []
-  })
+  const releases: ListedRelease[] = []
+  for (const line of text.split('\n')) {
+    const { name, namespace } = rowStartPattern.exec(line.trim())?.groups ?? {}
+    if (!name || !namespace) continue
+    if (vclusterChartPattern.test(line)) releases.push({ name, namespace })
+  }
+  return releases
 }

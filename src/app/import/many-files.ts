@@ -6,168 +6,243 @@ import { listFolderEntries } from '../base/loading/take-package.ts'
 import { messages } from './file-messages.ts'
 import { openImportText } from './import-session.ts'
 
-// Reads folders, zip files and several files that the user has dropped or chosen, and opens the virtual
-// clusters in them.
+// Reads folders, zip files and several files that the user has dropped or chosen, and imports the virtual
+// clusters in them. The limits for a zip file apply to folders and loose files too.
 
 /** Aborts reading. Its message is shown to the user. */
 class ImportRejection extends Error {}
 
-const toMebibytes = (bytes: number): number => bytes >> 20
+/** One import: the code that reads its files, and how much it has read so far. */
+interface ImportRun {
+  readonly readers: Awaited<ReturnType<typeof loadReaders>>
+  fileCount: number
+  totalBytes: number
+}
 
-const isZipFile = ({ name }: File): boolean => /\.zip$/i.test(name)
+const bytesPerMebibyte = 1024 ** 2
 
-/** Whether files are opened together: several, or a zip file. */
-export const isMultiFileImport = (files: readonly File[]): boolean =>
-  files.length > 1 || files.some(isZipFile)
+const zipExtensionPattern = /\.zip$/i
 
-const readFileEntry = (entry: FileSystemFileEntry): Promise<File> =>
-  new Promise((resolve, reject) => entry.file(resolve, reject))
+/** Matches `repository/` in `repository/apps/values.yaml`. */
+const topFolderPattern = /^[^/]*\//
+
+const commitHashLength = 40
+const commitHashPattern = /^[\da-f]{40}$/
+
+export function isMultiFileImport(files: readonly File[]): boolean {
+  return files.length > 1 || files.some(isZipFile)
+}
+
+export function importFiles(files: readonly File[]): Promise<void> {
+  const onlyFile = files.length === 1 ? files[0] : undefined
+  return openClustersInFiles(onlyFile?.name ?? '', readChosenFiles(files))
+}
+
+/** Imports the files that the browser's folder chooser has returned. */
+export function importFolder(files: readonly File[]): Promise<void> {
+  const folderName = files[0]?.webkitRelativePath.split('/')[0] ?? ''
+  return openClustersInFiles(folderName, readChosenFolder(files))
+}
+
+export function openFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
+  const folderNames = folders.map(({ name }) => name).join(', ')
+  return openClustersInFiles(folderNames, readDroppedFolders(folders))
+}
+
+/** Reads the files without importing them. If reading fails, it notifies the user and resolves with null. */
+export function readPickedFiles(files: readonly File[]): Promise<readonly NamedFile[] | null> {
+  const isFolder = Boolean(files[0]?.webkitRelativePath)
+  return notifyIfFailed(isFolder ? readChosenFolder(files) : readChosenFiles(files))
+}
 
 /**
- * Loads the code that reads files and zip files. `zipLimits` has the maximum bytes of one `file`, of the
- * `packed` zip and of all `unpacked` files, the number of `entries`, and the depth of `folders`.
+ * Shows the table of virtual clusters. If there is only one relevant file and it was read, its text is opened
+ * instead.
  */
-const loadReaders = async () => ({
-  ...(await import('../../repositories/upgrades/read-entries.ts')),
-  ...(await import('../../repositories/upgrades/unzip.ts')),
-})
+async function openClustersInFiles(
+  displayName: string,
+  pendingFiles: Promise<readonly NamedFile[]>,
+): Promise<void> {
+  const files = await notifyIfFailed(pendingFiles)
+  if (!files) return
+  // A file of another kind cannot install vCluster.
+  const relevantFiles = files.filter(({ unreadReason }) => unreadReason !== 'other-kind')
+  const onlyFile = relevantFiles.length === 1 ? relevantFiles[0] : undefined
+  if (onlyFile && !onlyFile.unreadReason) {
+    const textWithUnixLineEnds = onlyFile.text.replaceAll(/\r\n?/g, '\n')
+    openImportText(textWithUnixLineEnds, onlyFile)
+    return
+  }
+  await showClusters(displayName, files).catch(reportLoadFailure)
+}
 
-/**
- * Returns a factory for the entries of one import. Together, they may not exceed the size and file count
- * allowed for a zip file.
- */
-async function createEntryFactory(): Promise<(name: string, getFile: () => Promise<File>) => FolderEntry> {
-  const { zipLimits } = await loadReaders()
-  let fileCount = 0
-  let totalBytes = 0
-  return (name, getFile) => ({
-    name,
-    readerOrUnreadReason: async (limit) => {
-      const file = await getFile().catch(() => null)
-      if (!file) return 'forbidden'
-      if (file.size > limit) return 'too-large'
-      totalBytes += Math.min(file.size, zipLimits.file)
-      if (totalBytes > zipLimits.unpacked)
-        throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
-      fileCount++
-      if (fileCount > zipLimits.entries)
-        throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
-      const content = await file.arrayBuffer().catch(() => null)
-      return content ? new Uint8Array(content) : 'forbidden'
-    },
+function notifyIfFailed(pendingFiles: Promise<readonly NamedFile[]>): Promise<readonly NamedFile[] | null> {
+  return pendingFiles.catch((error: unknown) => {
+    if (error instanceof ImportRejection) notify({ tone: 'error', text: error.message })
+    else reportLoadFailure(error)
+    return null
   })
 }
 
 async function readDroppedFolders(
   folders: readonly FileSystemDirectoryEntry[],
 ): Promise<readonly NamedFile[]> {
-  const { isInIgnoredFolder, readRelevantEntries, zipLimits } = await loadReaders()
-  const createEntry = await createEntryFactory()
+  const run = await startImportRun()
+  const { isInIgnoredFolder, readRelevantEntries, zipLimits } = run.readers
+  const maxFolderDepth = zipLimits.folders
   const entries: FolderEntry[] = []
-  // `path` ends in a slash, or is empty for the top folder. A folder that cannot be listed is recorded as
-  // forbidden.
-  const addFolder = async (folder: FileSystemDirectoryEntry, path: string): Promise<void> => {
-    if (path.split('/').length > zipLimits.folders)
-      throw new ImportRejection(messages.folderTooDeep(zipLimits.folders))
+
+  /** `pathPrefix` is empty, or ends in a slash like `apps/`. */
+  async function collectEntries(folder: FileSystemDirectoryEntry, pathPrefix: string): Promise<void> {
+    const folderDepth = pathPrefix.split('/').length
+    if (folderDepth > maxFolderDepth) throw new ImportRejection(messages.folderTooDeep(maxFolderDepth))
     const children = await listFolderEntries(folder).catch(() => null)
-    if (!children) entries.push({ name: path.slice(0, -1) || folder.name, readerOrUnreadReason: 'forbidden' })
-    for (const child of children ?? []) {
-      const name = `${path}${child.name}`
+    if (!children) {
+      const folderPath = pathPrefix.slice(0, -1) || folder.name
+      entries.push({ name: folderPath, readerOrUnreadReason: 'forbidden' })
+      return
+    }
+    for (const child of children) {
       if (isInIgnoredFolder(child.name)) continue
-      if (child.isDirectory) await addFolder(child as FileSystemDirectoryEntry, `${name}/`)
-      else entries.push(createEntry(name, () => readFileEntry(child as FileSystemFileEntry)))
+      const filePath = `${pathPrefix}${child.name}`
+      if (child.isDirectory) await collectEntries(child as FileSystemDirectoryEntry, `${filePath}/`)
+      else entries.push(createEntry(run, filePath, () => getFileOfEntry(child as FileSystemFileEntry)))
     }
   }
-  for (const folder of folders) await addFolder(folder, folders.length > 1 ? `${folder.name}/` : '')
+
+  for (const folder of folders) {
+    await collectEntries(folder, folders.length > 1 ? `${folder.name}/` : '')
+  }
   return readRelevantEntries(entries)
 }
 
-/** The names of the returned files are relative to the folder. */
+/** The names of the returned files are relative to the chosen folder. */
 async function readChosenFolder(files: readonly File[]): Promise<readonly NamedFile[]> {
-  const { isInIgnoredFolder, readRelevantEntries } = await loadReaders()
-  const createEntry = await createEntryFactory()
-  // A relative path starts with the name of the chosen folder, which is removed.
-  const entries = files.map((file) =>
-    createEntry(file.webkitRelativePath.replace(/^[^/]*\//, ''), async () => file),
-  )
+  const run = await startImportRun()
+  const { isInIgnoredFolder, readRelevantEntries } = run.readers
+  const entries = files.map((file) => {
+    const filePath = file.webkitRelativePath.replace(topFolderPattern, '')
+    return createEntry(run, filePath, async () => file)
+  })
   return readRelevantEntries(entries.filter(({ name }) => !isInIgnoredFolder(name)))
 }
 
-/** Files that were chosen one by one are read whatever their names are. */
+/**
+ * Reads files that were chosen one by one, whatever their names are, and unpacks the zip files among them.
+ */
 async function readChosenFiles(chosenFiles: readonly File[]): Promise<readonly NamedFile[]> {
-  const { readEntry, unzip, zipLimits } = await loadReaders()
-  const createEntry = await createEntryFactory()
+  const run = await startImportRun()
+  const { readEntry, zipLimits } = run.readers
   const files: NamedFile[] = []
-  for (const file of chosenFiles) {
-    if (!isZipFile(file)) {
-      files.push(await readEntry(createEntry(file.webkitRelativePath || file.name, async () => file)))
-      continue
+  for (const chosenFile of chosenFiles) {
+    if (isZipFile(chosenFile)) {
+      const unpackedFiles = await readZipFile(run, chosenFile, { isOnlyFile: chosenFiles.length === 1 })
+      for (const file of unpackedFiles) files.push(file)
+      if (files.length > zipLimits.entries) throw createTooMuchContentError(run)
+    } else {
+      const filePath = chosenFile.webkitRelativePath || chosenFile.name
+      files.push(await readEntry(createEntry(run, filePath, async () => chosenFile)))
     }
-    if (file.size > zipLimits.packed)
-      throw new ImportRejection(messages.zipTooLarge(file.name, toMebibytes(zipLimits.packed)))
-    const bytes = new Uint8Array(await file.arrayBuffer())
-    const unzipped = await unzip(bytes)
-    if (!unzipped.ok) throw new ImportRejection(unzipped.message)
-    const zipEntries =
-      chosenFiles.length === 1 ? stripArchiveFolder(unzipped.files, bytes, file.name) : unzipped.files
-    for (const entry of zipEntries) files.push(entry)
-    if (files.length > zipLimits.entries)
-      throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
   }
   return files
 }
 
+async function readZipFile(
+  run: ImportRun,
+  zipFile: File,
+  { isOnlyFile }: { readonly isOnlyFile: boolean },
+): Promise<readonly NamedFile[]> {
+  const maxZipBytes = run.readers.zipLimits.packed
+  if (zipFile.size > maxZipBytes) {
+    throw new ImportRejection(messages.zipTooLarge(zipFile.name, toMebibytes(maxZipBytes)))
+  }
+  const zipBytes = new Uint8Array(await zipFile.arrayBuffer())
+  const result = await run.readers.unzip(zipBytes)
+  if (!result.ok) throw new ImportRejection(result.message)
+  const isRepositoryArchive = isOnlyFile && endsWithCommitHash(zipBytes)
+  return isRepositoryArchive ? stripWrapperFolder(result.files, zipFile.name) : result.files
+}
+
+/** The archives of GitHub, GitLab and `git archive` end with the hash of their commit. */
+function endsWithCommitHash(zipBytes: Uint8Array): boolean {
+  return commitHashPattern.test(String.fromCodePoint(...zipBytes.subarray(-commitHashLength)))
+}
+
 /**
- * Removes the top folder, such as `fleet-main`, from the paths of a GitHub or GitLab archive, so that they
- * match a checkout. Such an archive has the commit hash in its last 40 bytes. So has a plain `git archive`,
- * whose only folder, such as `vclusters`, must stay: an added folder is named `REPOSITORY-BRANCH`, or like
- * the zip file.
+ * GitHub and GitLab wrap a repository in a folder, such as `fleet-main`. This removes that folder, so that
+ * the file paths match a checkout. A plain `git archive` has no wrapper, so a top folder such as `vclusters`
+ * must stay.
  */
-function stripArchiveFolder(
-  files: readonly NamedFile[],
-  zip: Uint8Array,
-  zipName: string,
-): readonly NamedFile[] {
-  const topFolder = `${files[0]?.name.split('/')[0]}/`
-  const hasCommit = /^[\da-f]{40}$/.test(String.fromCodePoint(...zip.subarray(-40)))
-  const isAddedByHost = topFolder.includes('-') || zipName.startsWith(topFolder.slice(0, -1))
-  if (!hasCommit || !isAddedByHost || !files.every(({ name }) => name.startsWith(topFolder))) return files
+function stripWrapperFolder(files: readonly NamedFile[], zipName: string): readonly NamedFile[] {
+  const topFolderName = files[0]?.name.split('/')[0]
+  if (topFolderName === undefined) return files
+  const pathPrefix = `${topFolderName}/`
+  // A wrapper is named REPOSITORY-BRANCH, or like the zip file.
+  const isNamedLikeWrapper = topFolderName.includes('-') || zipName.startsWith(topFolderName)
+  const isWrapper = isNamedLikeWrapper && files.every(({ name }) => name.startsWith(pathPrefix))
+  if (!isWrapper) return files
   return files.map((file) => ({
     ...file,
-    name: file.name.slice(topFolder.length),
-    symlinkTarget: file.symlinkTarget?.slice(topFolder.length),
+    name: file.name.slice(pathPrefix.length),
+    symlinkTarget: file.symlinkTarget?.slice(pathPrefix.length),
   }))
 }
 
-/** Resolves with the files or, if reading fails, notifies the user and resolves with null. */
-const notifyIfFailed = (reading: Promise<readonly NamedFile[]>): Promise<readonly NamedFile[] | null> =>
-  reading.catch((error: unknown) => {
-    if (error instanceof ImportRejection) notify({ tone: 'error', text: error.message })
-    else reportLoadFailure(error)
-    return null
-  })
-
-/** The texts of a chosen folder, or of chosen files and zip files. */
-export const readPickedFiles = (files: readonly File[]): Promise<readonly NamedFile[] | null> =>
-  notifyIfFailed(files[0]?.webkitRelativePath ? readChosenFolder(files) : readChosenFiles(files))
-
-/** Opens several virtual clusters. A single file is opened as usual. */
-async function openFiles(source: string, reading: Promise<readonly NamedFile[]>): Promise<void> {
-  const files = await notifyIfFailed(reading)
-  if (!files) return
-  // `unread` says why a file was not read. Files of another kind, which cannot install vCluster, do not
-  // count.
-  const [firstFile, ...otherFiles] = files.filter(({ unreadReason }) => unreadReason !== 'other-kind')
-  if (!firstFile || firstFile.unreadReason || otherFiles.length > 0)
-    await showClusters(source, files).catch(reportLoadFailure)
-  else openImportText(firstFile.text.replaceAll(/\r\n?/g, '\n'), firstFile)
+async function startImportRun(): Promise<ImportRun> {
+  return { readers: await loadReaders(), fileCount: 0, totalBytes: 0 }
 }
 
-export const importFiles = (files: readonly File[]): Promise<void> =>
-  openFiles(files.length === 1 ? (files[0]?.name ?? '') : '', readChosenFiles(files))
+async function loadReaders() {
+  return {
+    ...(await import('../../repositories/upgrades/read-entries.ts')),
+    ...(await import('../../repositories/upgrades/unzip.ts')),
+  }
+}
 
-export const importFolder = (files: readonly File[]): Promise<void> =>
-  openFiles(files[0]?.webkitRelativePath.split('/')[0] ?? '', readChosenFolder(files))
+/**
+ * Creates an entry that reads its file on demand. It returns the bytes, or the reason why they cannot be
+ * read.
+ */
+function createEntry(run: ImportRun, filePath: string, getFile: () => Promise<File>): FolderEntry {
+  return {
+    name: filePath,
+    readerOrUnreadReason: async (maxBytes) => {
+      const file = await getFile().catch(() => null)
+      if (!file) return 'forbidden'
+      if (file.size > maxBytes) return 'too-large'
+      countTowardsLimits(run, file)
+      const content = await file.arrayBuffer().catch(() => null)
+      return content ? new Uint8Array(content) : 'forbidden'
+    },
+  }
+}
 
-export const openFolders = (folders: readonly FileSystemDirectoryEntry[]): Promise<void> =>
-  openFiles(folders.map(({ name }) => name).join(', '), readDroppedFolders(folders))
+/** Adds a file to the totals of the import, and throws if they exceed a limit. */
+function countTowardsLimits(run: ImportRun, file: File): void {
+  const {
+    file: maxCountedBytesPerFile,
+    unpacked: maxTotalBytes,
+    entries: maxFileCount,
+  } = run.readers.zipLimits
+  // A manifest may be larger than the usual limit for one file, but only that much of it is counted.
+  run.totalBytes += Math.min(file.size, maxCountedBytesPerFile)
+  run.fileCount++
+  if (run.totalBytes > maxTotalBytes || run.fileCount > maxFileCount) throw createTooMuchContentError(run)
+}
+
+/** One message covers both too many bytes and too many files. */
+function createTooMuchContentError(run: ImportRun): ImportRejection {
+  return new ImportRejection(messages.tooManyFiles(toMebibytes(run.readers.zipLimits.unpacked)))
+}
+
+function getFileOfEntry(entry: FileSystemFileEntry): Promise<File> {
+  return new Promise((resolve, reject) => entry.file(resolve, reject))
+}
+
+function isZipFile({ name }: File): boolean {
+  return zipExtensionPattern.test(name)
+}
+
+function toMebibytes(bytes: number): number {
+  return Math.floor(bytes / bytesPerMebibyte)
+}

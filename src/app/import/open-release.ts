@@ -23,129 +23,151 @@ import type { Release, ConfigPatch, AssumedFactId } from '../../core/config.ts'
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
 
-/** Facts about a release that the user entered because the imported text lacks them. */
-export interface StatedRelease {
-  readonly name?: string | undefined
-  readonly namespace?: string | undefined
-  /** With its patch number: `0.36.1`. */
-  readonly version?: string | undefined
-  readonly tool?: InstallerId | undefined
-}
-
-/**
- * Opens another configuration at the first step, and then runs the follow-up actions. The current one is kept
- * as a draft.
- */
-export function openConfiguration(patch: ConfigPatch, ...followUpActions: readonly Action[]): void {
-  beginDraft()
-  setReceivedLink(null)
-  setUserFiles([])
-  openOutputTab('values')
-  dispatch([{ type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }, ...followUpActions], {
-    onDone: () => navigate('start'),
-  })
-}
-
-/** An imported text, parsed for one chart version. */
+/** An imported text, parsed for one chart minor. */
 export interface ParsedSource {
   readonly imported: ImportedRelease
   readonly minor: string
   /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
-  /** The release's label in the table of virtual clusters. */
+  /** This is set only if the release was chosen in the table of virtual clusters. */
   readonly label?: string
 }
 
-/**
- * Opens a running release with its own chart minor version. Only facts from the text or from the user are
- * marked as confirmed.
- */
-export function openRunningRelease(
-  { imported, minor, files = [], label }: ParsedSource,
-  stated: StatedRelease = {},
-): void {
-  // Facts from the text take priority over those that the user stated.
-  const { name = stated.name, namespace = stated.namespace } = imported.release
-  const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
-  const version = stated.version ?? imported.exactChartVersion
-  const confirmed: readonly AssumedFactId[] = [
-    ...(name && namespace ? (['name'] as const) : []),
-    ...(imported.installer || stated.tool ? (['installer'] as const) : []),
-    'chart',
-  ]
-  // `previous` records what runs now. A release from the table has its label instead of a file.
-  const file = label === undefined ? imported.file : null
-  const previous = {
-    ...buildPreviousRelease({ ...imported, exactChartVersion: version, file }, minor, release, stated.tool),
-    ...(label !== undefined && { label }),
-  }
-  // The text says that some settings, such as secrets, are in a second file. An upgrade with this file alone
-  // would drop them.
-  const isPartial = readPrivateSettingPaths(imported.valuesFileText ?? '', imported.values).length > 0
-  openValues(imported, {
-    chart: minor,
-    release,
-    cluster: { previous, confirmed },
-    confirmedChecks: isPartial ? [incompletePreviousValuesMarker] : [],
-  })
-  setUserFiles(files)
+/** What the user has entered about a release, because the imported text lacks it. */
+export interface StatedRelease {
+  readonly name?: string | undefined
+  readonly namespace?: string | undefined
+  /** A version with its patch number, such as `0.36.1`. */
+  readonly exactChartVersion?: string | undefined
+  readonly installerId?: InstallerId | undefined
 }
 
-/**
- * Opens imported values as a new virtual cluster. A release name in the text is not reused, because that
- * release already exists.
- */
-export function openAsNew(imported: ImportedRelease, minor: string, stated: StatedRelease): void {
-  const { installer } = imported
-  const release =
-    imported.release.name === undefined
-      ? buildRelease(imported, stated.name, stated.namespace)
-      : defaultConfig.release
-  const tool = installer?.tool ?? stated.tool
-  openValues(imported, {
-    chart: minor,
+/** Opens a running release with its own chart minor, so that the user can change or upgrade it. */
+export function openRunningRelease(parsedImport: ParsedSource, enteredDetails: StatedRelease = {}): void {
+  const { imported } = parsedImport
+  const name = imported.release.name ?? enteredDetails.name
+  const namespace = imported.release.namespace ?? enteredDetails.namespace
+  const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
+
+  // A fact counts as confirmed only if the text or the user has given it.
+  const confirmedFactIds: AssumedFactId[] = []
+  if (name && namespace) confirmedFactIds.push('name')
+  if (imported.installer || enteredDetails.installerId) confirmedFactIds.push('installer')
+  confirmedFactIds.push('chart')
+
+  const runningRelease = buildRunningRelease(parsedImport, release, enteredDetails)
+  loadImportedValues(imported, {
+    chart: parsedImport.minor,
+    release,
+    cluster: { previous: runningRelease, confirmed: confirmedFactIds },
+    // The marker is no check. It is kept in this list because the list outlasts edits of the values.
+    confirmedChecks: hasSettingsInSecondFile(imported) ? [incompletePreviousValuesMarker] : [],
+  })
+  setUserFiles(parsedImport.files ?? [])
+}
+
+/** Opens imported values as a virtual cluster that is not installed yet. */
+export function openAsNew(
+  imported: ImportedRelease,
+  chartMinor: string,
+  enteredDetails: StatedRelease,
+): void {
+  // A release that the text names exists already. The form then does not ask for a name, so the default is
+  // used.
+  const isExistingRelease = imported.release.name !== undefined
+  const release = isExistingRelease
+    ? defaultConfig.release
+    : buildRelease(imported, enteredDetails.name, enteredDetails.namespace)
+  const installerId = imported.installer?.tool ?? enteredDetails.installerId
+  loadImportedValues(imported, {
+    chart: chartMinor,
     text: convertPrivateSettingsToTodos(imported.valuesFileText ?? '', imported.values),
     release,
-    cluster: { previous: null, tool, confirmed: tool ? ['installer'] : [] },
+    cluster: { previous: null, tool: installerId, confirmed: installerId ? ['installer'] : [] },
   })
 }
 
 /**
- * Copies the current values to a new virtual cluster. Name and namespace get a suffix, so that its commands
- * cannot affect the running one.
+ * Copies the current values to a new virtual cluster. Its name and namespace get a suffix, so that its
+ * commands cannot affect the running one.
  */
 export function openReplacementCluster(): void {
   const { release, cluster } = getWizardState().config
+  const installerId = cluster.previous?.installer?.tool
+  const newNames = { name: `${release.name}-2`, namespace: `${release.namespace}-2` }
+  // The renaming is an ordinary edit, so that settings that depend on the names are adapted.
+  const renameAction: Action = { type: 'edit', patch: { release: newNames } }
   openConfiguration(
-    { release: { isUpgrade: false }, cluster: { previous: null, tool: cluster.previous?.installer?.tool } },
-    { type: 'edit', patch: { release: { name: `${release.name}-2`, namespace: `${release.namespace}-2` } } },
+    { release: { isUpgrade: false }, cluster: { previous: null, tool: installerId } },
+    renameAction,
   )
+}
+
+/**
+ * Applies a patch exactly as given, runs the further actions, and shows the first step. The configuration
+ * before the patch stays available as a draft.
+ */
+export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonly Action[]): void {
+  beginDraft()
+  setReceivedLink(null)
+  setUserFiles([])
+  openOutputTab('values')
+  // The user's "Not a secret" marks belong to the earlier values.
+  const patchAction: Action = { type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }
+  dispatch([patchAction, ...furtherActions], { onDone: () => navigate('start') })
+}
+
+/**
+ * Checks whether the text says that some settings, such as secrets, are in a second file. An upgrade with the
+ * imported values alone would drop these settings.
+ */
+export function hasSettingsInSecondFile(imported: ImportedRelease): boolean {
+  return readPrivateSettingPaths(imported.valuesFileText ?? '', imported.values).length > 0
 }
 
 /**
  * Replaces the current configuration with imported values. Only the facts about the host cluster are kept.
  */
-function openValues({ values, valuesFileText }: ImportedRelease, patch: ConfigPatch): void {
-  const file = {
-    overrides: values,
-    text: valuesFileText ?? '',
+function loadImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch): void {
+  const patch: ConfigPatch = {
+    overrides: imported.values,
+    text: imported.valuesFileText ?? '',
     invalidText: null,
     mutes: {},
     confirmedChecks: [],
+    ...releasePatch,
+    cluster: { intent: defaultConfig.cluster.intent, fleet: undefined, ...releasePatch.cluster },
   }
-  const cluster = { intent: defaultConfig.cluster.intent, fleet: undefined, ...patch.cluster }
-  openConfiguration(openFile(getWizardState().config, { ...file, ...patch, cluster }))
+  const completedPatch = openFile(getWizardState().config, patch)
+  openConfiguration(completedPatch)
+}
+
+/** Builds the record of what runs now, with which later changes are compared. */
+function buildRunningRelease(parsedImport: ParsedSource, release: Release, enteredDetails: StatedRelease) {
+  const { imported, label } = parsedImport
+  const isFromClusterTable = label !== undefined
+  const completedImport: ImportedRelease = {
+    ...imported,
+    exactChartVersion: enteredDetails.exactChartVersion ?? imported.exactChartVersion,
+    // A release from the table is identified by its label instead of the text of its file.
+    file: isFromClusterTable ? null : imported.file,
+  }
+  const runningRelease = buildPreviousRelease(
+    completedImport,
+    parsedImport.minor,
+    release,
+    enteredDetails.installerId,
+  )
+  return isFromClusterTable ? { ...runningRelease, label } : runningRelease
 }
 
 /**
- * The release for imported values. Rendering needs a name, so a missing one comes from the label selectors in
- * the values, or is the default.
+ * Rendering needs a name and a namespace. A missing one is guessed from the label selectors in the values, or
+ * else is the default.
  */
 function buildRelease({ values }: ImportedRelease, name?: string, namespace?: string): Release {
-  const guessedRelease = renameToMatchSelectors(values, defaultConfig.release)
-  return {
-    ...guessedRelease,
-    ...(name && renameRelease(guessedRelease, name)),
-    ...(namespace && { namespace }),
-  }
+  let release = renameToMatchSelectors(values, defaultConfig.release)
+  if (name) release = { ...release, ...renameRelease(release, name) }
+  if (namespace) release = { ...release, namespace }
+  return release
 }

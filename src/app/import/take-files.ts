@@ -12,42 +12,63 @@ import { isMultiFileImport, importFiles, openFolders } from './many-files.ts'
 
 const bytesPerMebibyte = 1_048_576
 
-/** Size limit of an import, as for drafts and in the core. */
-const maxBytes = bytesPerMebibyte
+/** Drafts and the parser have the same limit. */
+const maxImportBytes = bytesPerMebibyte
 
-/** Always one decimal, even if it is zero. */
+/** Formats 2 as `2.0`. */
 const oneDecimalFormat = { minimumFractionDigits: 1, maximumFractionDigits: 1, useGrouping: false } as const
 
-const normaliseLineEnds = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
+/** A team keeps its own rules for the checks in a file with one of these names. */
+const teamFileNames = new Set(['vcluster-wizard.yaml', 'standard.yaml'])
 
-const reject = (message: string): ImportSource => ({ ok: false, message })
+/** Opens what was dropped or pasted on the page. */
+export async function openDroppedContent(content: DroppedContent): Promise<void> {
+  const { files, folders, text } = content
+  if (folders.length > 0) return openDroppedFolders(folders)
+  // The current view may handle drops itself, but it never gets a chart archive.
+  const handleDropInView = getDropReader()
+  if (handleDropInView && !files.some(isPackageFile)) return handleDropInView(content)
+  if (files.length > 0) return openChosenFiles(files)
+  if (text.trim() !== '') openImportSource(convertTextToSource(text))
+}
 
-/** Reads a selected or dropped file. Returns an error message if it is too large, not text or unreadable. */
+/** Opens chosen or dropped files: a chart, the rules of a team, or virtual clusters. */
+export async function openChosenFiles(files: readonly File[]): Promise<void> {
+  const chartArchive = files.find(isPackageFile)
+  if (chartArchive) return openUserChart(chartArchive)
+  if (isMultiFileImport(files)) return importFiles(files)
+  const [file] = files
+  if (!file) return
+  if (teamFileNames.has(file.name)) return openTeamFile(file)
+  openImportSource(await readFile(file))
+}
+
+/** Returns the text of a file, or an error message if the file is too large, binary or unreadable. */
 export async function readFile(file: File): Promise<ImportSource> {
-  if (file.size > maxBytes) {
-    const size = (file.size / bytesPerMebibyte).toLocaleString(getLanguageId(), oneDecimalFormat)
-    return reject(messages.fileTooLarge(file.name, size))
+  if (file.size > maxImportBytes) {
+    const mebibytesText = (file.size / bytesPerMebibyte).toLocaleString(getLanguageId(), oneDecimalFormat)
+    return { ok: false, message: messages.fileTooLarge(file.name, mebibytesText) }
   }
   try {
-    const decoded = decodeFile(new Uint8Array(await file.arrayBuffer()))
-    if (!decoded) return reject(messages.noTextFile(file.name))
-    return { ok: true, text: normaliseLineEnds(decoded.text), file: { name: file.name, ...decoded } }
+    const decodedFile = decodeFile(new Uint8Array(await file.arrayBuffer()))
+    if (!decodedFile) return { ok: false, message: messages.noTextFile(file.name) }
+    return { ok: true, text: normaliseLineEnds(decodedFile.text), file: { name: file.name, ...decodedFile } }
   } catch {
-    // A directory, or a file that was deleted or locked: the browser does not tell which.
-    return reject(messages.unreadableFile(file.name))
+    // It is a directory, or a file that was deleted or locked. The browser does not say which.
+    return { ok: false, message: messages.unreadableFile(file.name) }
   }
 }
 
-/** Reads dropped or pasted text. Null if there is none. */
-function toImportSource(text: string): ImportSource | null {
-  if (text.trim() === '') return null
-  return text.length > maxBytes
-    ? { ok: false, message: messages.textTooLong() }
-    : { ok: true, text: normaliseLineEnds(text) }
+/**
+ * Opens a single folder that contains a chart as that chart. Any other folders are searched for virtual
+ * clusters.
+ */
+async function openDroppedFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
+  const onlyFolder = folders.length === 1 ? folders[0] : undefined
+  if (!onlyFolder) return openFolders(folders)
+  const isChartFolder = await isChartDirectoryEntry(onlyFolder)
+  return isChartFolder ? openUserChart(onlyFolder) : openFolders(folders)
 }
-
-/** Whether the file's name marks it as a team's rules instead of values. */
-const isTeamFile = ({ name }: File): boolean => name === 'vcluster-wizard.yaml' || name === 'standard.yaml'
 
 async function openTeamFile(file: File): Promise<void> {
   const { applyTeamFile } = await import('../base/state/take-team.ts')
@@ -55,27 +76,11 @@ async function openTeamFile(file: File): Promise<void> {
   openDialog({ name: 'team' })
 }
 
-/** Opens chosen or dropped files: a chart, the rules of a team, or virtual clusters. */
-export async function openChosenFiles(files: readonly File[]): Promise<void> {
-  const chart = files.find(isPackageFile)
-  if (chart) return openUserChart(chart)
-  if (isMultiFileImport(files)) return importFiles(files)
-  const [file] = files
-  if (!file) return
-  return isTeamFile(file) ? openTeamFile(file) : openImportSource(await readFile(file))
+function convertTextToSource(text: string): ImportSource {
+  if (text.length > maxImportBytes) return { ok: false, message: messages.textTooLong() }
+  return { ok: true, text: normaliseLineEnds(text) }
 }
 
-/** Opens what was dropped or pasted, unless the current view reads it itself. */
-export async function openDroppedContent(dropped: DroppedContent): Promise<void> {
-  const { files, folders, text } = dropped
-  const [folder] = folders
-  if (folder)
-    return folders.length === 1 && (await isChartDirectoryEntry(folder))
-      ? openUserChart(folder)
-      : openFolders(folders)
-  const viewReader = getDropReader()
-  if (viewReader && !files.some(isPackageFile)) return viewReader(dropped)
-  if (files.length > 0) return openChosenFiles(files)
-  const source = toImportSource(text)
-  if (source) openImportSource(source)
+function normaliseLineEnds(text: string): string {
+  return text.replaceAll(/\r\n?/g, '\n')
 }

@@ -7,48 +7,36 @@ import { Commands } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 
-// The checklist on the Install step: the prerequisites of the host cluster, each with a command that checks
-// it.
+// The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
+// checks it.
 
-const statusTexts = {
+/** The keys are also the values of `data-status` for the style sheet. */
+const textsByStatus = {
   each: () => t`for each cluster`,
   missing: () => t`missing`,
   confirmed: () => t`confirmed`,
   open: () => t`not checked`,
 }
 
-/**
- * The status of a check. A check that applies to each virtual cluster has no single result, because their
- * namespaces differ.
- */
-function findCheckStatus(
-  { id, isForEach }: ChecklistRow,
-  { view, config }: WizardState,
-): keyof typeof statusTexts {
-  if (isForEach) return 'each'
-  // `view.answers` has the result of each check, as far as the pasted kubectl output shows it.
-  if (view.hostCheckResults.some((answer) => answer.id === id && answer.isMet === false)) return 'missing'
-  return config.confirmedChecks.includes(id) ? 'confirmed' : 'open'
-}
+type RequirementStatus = keyof typeof textsByStatus
 
-/** One row for each prerequisite that the host cluster must meet. */
 export const Checklist = ({ rows }: { readonly rows: readonly ChecklistRow[] }): React.JSX.Element => (
   <div className={styles['checklist']}>
     {rows.map((row) => (
-      <CheckRow key={row.id} row={row} />
+      <RequirementRow key={row.id} row={row} />
     ))}
   </div>
 )
 
-function CheckRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
-  const status = useWizard((state) => findCheckStatus(row, state))
+function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
+  const status = useWizard((state) => getRequirementStatus(row, state))
   return (
     <details open={status === 'missing'}>
       <summary>
-        <span>{row.title}</span> <small data-status={status}>{statusTexts[status]()}</small>
+        <span>{row.title}</span> <small data-status={status}>{textsByStatus[status]()}</small>
       </summary>
       <div className={styles['need']}>
-        <ShellCommands script={row.script} />
+        <ScriptWithShellHint script={row.script} />
         <p>{row.expected}</p>
         {row.remedies.length > 0 && <Remedies remedies={row.remedies} />}
       </div>
@@ -56,7 +44,17 @@ function CheckRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
   )
 }
 
-/** A collapsed section with the commands that add a missing prerequisite to the host cluster. */
+/** Pasted kubectl output can mark a requirement as missing. Only the user can mark it as confirmed. */
+function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState): RequirementStatus {
+  // Several virtual clusters have different namespaces, so a requirement for each one has no single result.
+  const appliesToEachCluster = row.isForEach
+  if (appliesToEachCluster) return 'each'
+  const isKnownToBeMissing = view.hostCheckResults.some(({ id, isMet }) => id === row.id && isMet === false)
+  if (isKnownToBeMissing) return 'missing'
+  return config.confirmedChecks.includes(row.id) ? 'confirmed' : 'open'
+}
+
+/** A collapsed section with the commands that add what the host cluster lacks, such as a StorageClass. */
 export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element => (
   <details className={styles['fold']}>
     <summary>{remedies.map(({ title }) => title).join(' · ')}</summary>
@@ -66,7 +64,7 @@ export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JS
         {alternatives.map(({ note, script }) => (
           <Fragment key={note}>
             {note && <p>{note}</p>}
-            <ShellCommands script={script} />
+            <ScriptWithShellHint script={script} />
           </Fragment>
         ))}
       </Fragment>
@@ -74,12 +72,12 @@ export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JS
   </details>
 )
 
-/** Commands, with a hint that they need Bash if the selected shell cannot run them. */
-function ShellCommands({ script }: { readonly script: Script }): React.JSX.Element {
+/** Shows a script, with a hint that it needs Bash if the selected shell cannot run it. */
+function ScriptWithShellHint({ script }: { readonly script: Script }): React.JSX.Element {
   const { shell } = useExportChoices()
   return (
     <>
-      <Commands script={script} isWhole />
+      <Commands script={script} isAlwaysExpanded />
       {script.shell !== shell && <p>{messages.needsBash()}</p>}
     </>
   )

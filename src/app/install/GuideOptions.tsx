@@ -7,7 +7,7 @@ import {
   type TargetId,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
-import { getActiveFleet } from '../../core/index.ts'
+import { getActiveFleet, type Parsed } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledText, type TextControl } from '../base/components/LabelledInput.tsx'
 import { createParserSchema } from '../base/form/field.ts'
@@ -20,23 +20,29 @@ import { ClosedFold } from '../summary/Summary.tsx'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
-// The collapsed section "Options and notes" of the Install step: notes about the selected tool (the
-// `target`), options for its files, and further downloads.
+// The collapsed section "Options and notes" of the Install step. It has notes and options for the selected
+// export target, such as Helm, Flux or plain manifests, and further downloads.
 
-interface GuideOptionsProps {
-  readonly target: TargetId
+interface InstallOptionsProps {
+  readonly targetId: TargetId
   readonly notes: readonly string[]
 }
 
-export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.Element {
-  // The files for several virtual clusters take their registry only from the values, so they have no OCI
-  // option.
-  const isSingle = useWizard(({ config }) => getActiveFleet(config.cluster) === null)
+const ociFormSchema = z.object({ ociChart: createParserSchema<string>(parseOciAddress) })
+
+export function GuideOptions({ targetId, notes }: InstallOptionsProps): React.JSX.Element {
+  const target = getTarget(targetId)
+  const isSingleCluster = useWizard(({ config }) => getActiveFleet(config.cluster) === null)
+  // The files for several virtual clusters take their registry only from the values.
+  const canChooseOciRegistry = target.hasOciOption && isSingleCluster
+  // Standalone and Docker run without a host cluster, so they have no manifests.
+  const hasManifests = !findHostlessInstaller(target)
+  const hasNotes = notes.length > 0
   return (
-    <ClosedFold title={messages.options()} value={notes.length > 0 && messages.optionsValue(notes.length)}>
-      {getTarget(target).hasOciOption && isSingle && <OciChart />}
+    <ClosedFold title={messages.options()} value={hasNotes && messages.optionsValue(notes.length)}>
+      {canChooseOciRegistry && <OciAddressField />}
       <div className={styles['options']}>
-        {notes.length > 0 && (
+        {hasNotes && (
           <ul>
             {notes.map((note) => (
               <li key={note}>{note}</li>
@@ -45,8 +51,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
         )}
         <LinkSwitch />
         <div className={styles['others']}>
-          {/* Standalone and Docker run without a host cluster, so they have no manifests. */}
-          {!findHostlessInstaller(getTarget(target)) && (
+          {hasManifests && (
             <Button size="small" icon="download" onClick={() => void downloadParcel('manifests')}>
               {messages.manifests()}
             </Button>
@@ -61,40 +66,27 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
 }
 
 /**
- * Validates the OCI address by generating the Flux files with it, so that the field and the generator cannot
- * disagree.
+ * Asks for the address of the chart in an OCI registry. If the field is empty, the public chart repository is
+ * used.
  */
-const ociSchema = z.object({
-  ociChart: createParserSchema<string>((text) => {
-    const value = text.trim()
-    const result = buildTargetFiles(getExportChoices().target, {
-      ...getWizardState(),
-      secrets: null,
-      options: { ociChart: value || null },
-    })
-    return result.ok ? { ok: true, value } : { ok: false, reason: result.message }
-  }),
-})
-
-/** OCI registry from which Flux loads the chart, if it is not the public chart repository. */
-function OciChart(): React.JSX.Element {
+function OciAddressField(): React.JSX.Element {
   const id = useId()
   const { control } = useForm({
-    resolver: createSchemaResolver(ociSchema),
+    resolver: createSchemaResolver(ociFormSchema),
     defaultValues: { ociChart: useExportChoices().ociChart },
     mode: 'onTouched',
   })
   const { field, fieldState } = useController({ control, name: 'ociChart' })
-  const change = (text: string): void => {
+  const saveAddress = (text: string): void => {
     field.onChange(text)
-    // Store an invalid address too. That blocks the download, whose files would otherwise point to a
-    // different chart source.
+    // Save an invalid address too. That blocks the download, whose files would otherwise point to a different
+    // chart source.
     setExportChoices({ ociChart: text.trim() })
   }
   const input: TextControl = {
     content: field.value,
     error: fieldState.error?.message ?? null,
-    change,
+    change: saveAddress,
     onBlur: field.onBlur,
   }
   return (
@@ -106,4 +98,18 @@ function OciChart(): React.JSX.Element {
       wide
     />
   )
+}
+
+/**
+ * Validates an address by generating the files of the selected target with it, so that the field and the
+ * generator cannot disagree.
+ */
+function parseOciAddress(text: string): Parsed<string> {
+  const address = text.trim()
+  const result = buildTargetFiles(getExportChoices().target, {
+    ...getWizardState(),
+    secrets: null,
+    options: { ociChart: address || null },
+  })
+  return result.ok ? { ok: true, value: address } : { ok: false, reason: result.message }
 }

@@ -16,64 +16,52 @@ import type { Fleet } from '../../core/config.ts'
 
 const messages = {
   howMany: () => t`How many?`,
-  kinds: () => [
+  fleetKindOptions: () => [
     { value: 'one', label: t`One` },
     { value: 'several', label: t`Several` },
     { value: 'pull-requests', label: t`One for each pull request` },
   ],
   namesHelp: () => t`Separate them with commas. Each gets the namespace vcluster-NAME.`,
-  together: (figures: string) => t`Together: ${figures}`,
+  totalFootprint: (amounts: string) => t`Together: ${amounts}`,
   repositoryHelp: () => t`Where Argo CD finds these files.`,
   noRepository: () => t`If you leave this empty, replace OWNER and REPOSITORY in applicationset.yaml.`,
-  throwAway: () => t`These virtual clusters exist only for days, so a smaller starting point is enough.`,
-  chooseThrowAway: () => t`Use Throw-away`,
+  throwAwayHint: () => t`These virtual clusters exist only for days, so a smaller starting point is enough.`,
+  useThrowAwayButton: () => t`Use Throw-away`,
 }
 
 const exampleNames = ['payments', 'search', 'mobile']
 
 const singleClusterFleet: Fleet = { kind: 'one', names: [], repository: '' }
 
-const updateFleet = (changes: Partial<Fleet>): void => dispatchEdit(buildFleetPatch(changes))
-
-/** Shows the resources that all virtual clusters need together. */
-function TotalResources({ count }: { readonly count: number }): React.JSX.Element | null {
-  const view = useWizard((state) => state.view)
-  const figures = formatTotalFootprint(view, count)
-  if (figures.length === 0) return null
-  return <p className={styles['sum']}>{messages.together(figures.join(' · '))}</p>
-}
+const hintClassName = styles['sum']
 
 export function HowMany(): React.JSX.Element {
-  const id = useId()
-  const { kind, names } = useWizard(({ config }) => config.cluster.fleet ?? singleClusterFleet)
-  // Every starting point except "Throw-away" is meant to last.
-  const isLasting = useWizard(({ config }) => config.start.presetId !== 'throw-away')
-  const suggestion = kind === 'pull-requests' && isLasting && (
-    <p className={styles['sum']}>
-      {messages.throwAway()}{' '}
-      <Button variant="link" onClick={() => dispatchAnswer('preset', 'throw-away')}>
-        {messages.chooseThrowAway()}
-      </Button>
-    </p>
-  )
+  const titleId = useId()
+  const fleet = useWizard(({ config }) => config.cluster.fleet ?? singleClusterFleet)
+  const isThrowAwayPreset = useWizard(({ config }) => config.start.presetId === 'throw-away')
+  const shouldSuggestThrowAway = fleet.kind === 'pull-requests' && !isThrowAwayPreset
   return (
     <>
-      <LabelledRow title={messages.howMany()} titleId={id} below={suggestion}>
+      <LabelledRow
+        title={messages.howMany()}
+        titleId={titleId}
+        below={shouldSuggestThrowAway && <ThrowAwayHint />}
+      >
         <SegmentedControl
           name="fleet"
-          labelledBy={id}
-          options={messages.kinds()}
-          value={kind}
-          onChange={(value) => updateFleet({ kind: value as Fleet['kind'] })}
+          labelledBy={titleId}
+          options={messages.fleetKindOptions()}
+          value={fleet.kind}
+          onChange={(kind) => dispatchEdit(buildFleetPatch({ kind: kind as Fleet['kind'] }))}
         />
       </LabelledRow>
-      {kind === 'several' && (
+      {fleet.kind === 'several' && (
         <TextRow
           name="fleet-names"
           wide
           help={messages.namesHelp()}
           placeholder={exampleNames.join(', ')}
-          below={<TotalResources count={names.length} />}
+          below={<TotalFootprint clusterCount={fleet.names.length} />}
         />
       )}
     </>
@@ -82,14 +70,34 @@ export function HowMany(): React.JSX.Element {
 
 /** Asks for the Git repository that will contain the generated files. */
 export function FleetRepository(): React.JSX.Element {
-  const repository = useWizard(({ config }) => config.cluster.fleet?.repository ?? '')
+  const repositoryUrl = useWizard(({ config }) => config.cluster.fleet?.repository ?? '')
   return (
     <TextRow
       name="fleet-repository"
       wide
       help={messages.repositoryHelp()}
       placeholder="https://github.com/OWNER/REPOSITORY.git"
-      below={repository === '' && <p className={styles['sum']}>{messages.noRepository()}</p>}
+      below={repositoryUrl === '' && <p className={hintClassName}>{messages.noRepository()}</p>}
     />
   )
+}
+
+/** Offers to switch to "Throw-away", the starting point for short-lived virtual clusters. */
+function ThrowAwayHint(): React.JSX.Element {
+  return (
+    <p className={hintClassName}>
+      {messages.throwAwayHint()}{' '}
+      <Button variant="link" onClick={() => dispatchAnswer('preset', 'throw-away')}>
+        {messages.useThrowAwayButton()}
+      </Button>
+    </p>
+  )
+}
+
+/** Shows the footprint of all virtual clusters together, such as their CPU and memory. */
+function TotalFootprint({ clusterCount }: { readonly clusterCount: number }): React.JSX.Element | null {
+  const view = useWizard((state) => state.view)
+  const amounts = formatTotalFootprint(view, clusterCount)
+  if (amounts.length === 0) return null
+  return <p className={hintClassName}>{messages.totalFootprint(amounts.join(' · '))}</p>
 }

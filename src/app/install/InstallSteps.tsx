@@ -22,61 +22,96 @@ import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { WithoutLicence } from './WithoutLicence.tsx'
 import { getBaseName } from '../../core/index.ts'
 
-// The numbered steps of the Install page, with their commands and the files that these read. `guide.inFile`
-// is set if the values must be downloaded instead of pasted, and says why.
-
-/** Returns the step whose command the footer button copies. */
-export const findMainInstallStep = ({ steps }: InstallGuide): InstallStep | undefined =>
-  steps.find(({ id }) => id === 'install') ?? steps.find(({ id }) => id === 'commit')
+// The numbered steps of an installation, with their commands and the files that the commands read.
 
 interface InstallStepsProps {
   readonly guide: InstallGuide
-  readonly target: TargetId
+  /** The selected installer or export format. */
+  readonly targetId: TargetId
 }
 
-export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.Element {
-  const { steps, files, inFile } = guide
-  const firstStepWithFiles = steps.find(({ readsFiles }) => readsFiles)
-  // A file with secrets is listed in the step `secrets`. Any other goes to the first step that reads files,
-  // apart from `fill-in`.
-  const findStepForFile = ({ name }: TargetFile) =>
-    steps.find(
-      ({ id, readsFiles }) => readsFiles && id !== 'fill-in' && (id === 'secrets') === isPrivateFile(name),
-    )
-  const mainStep = findMainInstallStep(guide)
-  const { shell } = useExportChoices()
-  const hasHost = !findHostlessInstaller(getTarget(target))
-  // Standalone's commands run on other machines (`saveValuesOnServerCommand`), so the visitor's shell does
-  // not matter.
-  const isLinux = findHostlessInstaller(getTarget(target))?.saveValuesOnServerCommand !== undefined
+interface StepProps extends InstallStepsProps {
+  readonly step: InstallStep
+}
+
+/** The IDs of the generated steps that get further content on the page. */
+const stepIds = {
+  checkHost: 'check',
+  addLicence: 'licence',
+  createSecrets: 'secrets',
+  fillInSecrets: 'fill-in',
+  waitUntilRunning: 'see',
+} as const
+
+/** A step previews at most this many files. The download button in the footer saves all of them. */
+const maxPreviewedFiles = 6
+
+const maxListedKinds = 4
+
+/** Matches the kind of a Kubernetes object, such as `kind: HelmRelease`. */
+const kindLinePattern = /^kind: (?<kind>\w+)$/gm
+
+export function InstallSteps({ guide, targetId }: InstallStepsProps): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {steps.map((step) => (
-        <li key={step.id}>
-          <div className={styles['head']}>
-            <h2>{step.title}</h2>
-            {step.result && <small>{step.result}</small>}
-            {step.id === 'check' && hasHost && (
-              <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-                {messages.readCluster()}
-              </Button>
-            )}
-            {step === mainStep && !isLinux && <ShellChoice />}
-          </div>
-          {step === firstStepWithFiles && inFile && <p>{messages.whyFile[inFile]()}</p>}
-          {step === firstStepWithFiles && inFile && <ValuesFiles files={files} />}
-          {!inFile && <Files files={files.filter((file) => findStepForFile(file) === step)} />}
-          <StepBody step={step} needsBash={step.script.shell !== shell && !isLinux} />
-          {step.id === 'licence' && hasHost && <WithoutLicence />}
-          {step === mainStep && <p>{hasHost ? messages.immutable() : messages.immutableWithoutHost()}</p>}
-          {step.id === 'see' && (
-            <p>
-              {messages.somethingElse()} <a href="#broken">{messages.troubleshoot()}</a>
-            </p>
-          )}
-        </li>
+      {guide.steps.map((step) => (
+        <StepItem key={step.id} step={step} guide={guide} targetId={targetId} />
       ))}
     </ol>
+  )
+}
+
+/** Returns the step that installs the virtual cluster, either directly or through a Git commit. */
+export function findMainInstallStep({ steps }: InstallGuide): InstallStep | undefined {
+  return steps.find(({ id }) => id === 'install') ?? steps.find(({ id }) => id === 'commit')
+}
+
+/**
+ * Downloads the files for the selected target. The page already asks how to handle secrets, so no dialog
+ * needs to ask again.
+ */
+export function downloadInstallFiles(): void {
+  void downloadParcel('tool', { isChoiceShown: true })
+}
+
+function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
+  const selectedShell = useExportChoices().shell
+  const hostlessInstaller = findHostlessInstaller(getTarget(targetId))
+  const hasHostCluster = !hostlessInstaller
+  // The commands for Standalone run on servers, where the user's own shell does not matter.
+  const runsInUserShell = hostlessInstaller?.saveValuesOnServerCommand === undefined
+  const isMainStep = step === findMainInstallStep(guide)
+  const expectedResult = step.result
+  return (
+    <li>
+      <div className={styles['head']}>
+        <h2>{step.title}</h2>
+        {expectedResult && <small>{expectedResult}</small>}
+        {step.id === stepIds.checkHost && hasHostCluster && <PasteOutputButton />}
+        {isMainStep && runsInUserShell && <ShellChoice />}
+      </div>
+      <StepFiles step={step} guide={guide} />
+      <StepBody step={step} needsBash={runsInUserShell && step.script.shell !== selectedShell} />
+      {step.id === stepIds.addLicence && hasHostCluster && <WithoutLicence />}
+      {isMainStep && <p>{hasHostCluster ? messages.immutable() : messages.immutableWithoutHost()}</p>}
+      {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
+    </li>
+  )
+}
+
+function PasteOutputButton(): React.JSX.Element {
+  return (
+    <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
+      {messages.readCluster()}
+    </Button>
+  )
+}
+
+function TroubleshootLink(): React.JSX.Element {
+  return (
+    <p>
+      {messages.somethingElse()} <a href="#broken">{messages.troubleshoot()}</a>
+    </p>
   )
 }
 
@@ -93,48 +128,68 @@ function ShellChoice(): React.JSX.Element {
   )
 }
 
-const ValuesFiles = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (
-  <p className={styles['file']}>
-    <Icon name="file" />
-    <code>{files.map(({ name }) => name).join(', ')}</code>
-    <Button size="small" icon="download" onClick={() => void downloadParcel('tool', { isChoiceShown: true })}>
-      {exportMessages.download(files)}
-    </Button>
-  </p>
-)
-
-/** The maximum number of files listed in a step. The download button in the footer saves all of them. */
-const maxFiles = 6
-
-const Files = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (
-  <>
-    {files.slice(0, maxFiles).map((file) => (
-      <FilePreview key={file.name} file={file} />
-    ))}
-    {files.length > maxFiles && <p>{messages.moreFiles(files.length - maxFiles)}</p>}
-  </>
-)
-
-const maxListedKinds = 4
-
 /**
- * Lists the kinds in a YAML file: `Namespace, HelmRepository and HelmRelease`. Returns an empty string for
- * more than `maxListedKinds`.
+ * Previews the files that belong to a step. If the values must be downloaded instead of pasted, the first
+ * step that reads files says why and offers the download instead.
  */
-function formatKinds({ text, language }: TargetFile): string {
-  const kinds = language === 'yaml' ? [...text.matchAll(/^kind: (\w+)$/gm)].map(([, kind = '']) => kind) : []
-  const names = [...new Set(kinds)]
-  return names.length > maxListedKinds ? '' : new Intl.ListFormat(getLanguageId()).format(names)
+function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Element | null {
+  const downloadReason = guide.inFile
+  if (!downloadReason) {
+    const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
+    return <FilePreviews files={stepFiles} />
+  }
+  const firstStepWithFiles = guide.steps.find(({ readsFiles }) => readsFiles)
+  if (step !== firstStepWithFiles) return null
+  return (
+    <>
+      <p>{messages.whyFile[downloadReason]()}</p>
+      <DownloadLine files={guide.files} />
+    </>
+  )
 }
 
-/** A file that can be viewed, copied and saved. */
+/**
+ * A file with secrets belongs to the step that creates them. Any other file belongs to the first step that
+ * reads files and is not about secrets.
+ */
+function findStepForFile(steps: readonly InstallStep[], file: TargetFile): InstallStep | undefined {
+  const stepsWithFiles = steps.filter(({ readsFiles }) => readsFiles)
+  if (isPrivateFile(file.name)) return stepsWithFiles.find(({ id }) => id === stepIds.createSecrets)
+  return stepsWithFiles.find(({ id }) => id !== stepIds.createSecrets && id !== stepIds.fillInSecrets)
+}
+
+function DownloadLine({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element {
+  return (
+    <p className={styles['file']}>
+      <Icon name="file" />
+      <code>{files.map(({ name }) => name).join(', ')}</code>
+      <Button size="small" icon="download" onClick={downloadInstallFiles}>
+        {exportMessages.download(files)}
+      </Button>
+    </p>
+  )
+}
+
+function FilePreviews({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element {
+  const omittedFileCount = files.length - maxPreviewedFiles
+  return (
+    <>
+      {files.slice(0, maxPreviewedFiles).map((file) => (
+        <FilePreview key={file.name} file={file} />
+      ))}
+      {omittedFileCount > 0 && <p>{messages.moreFiles(omittedFileCount)}</p>}
+    </>
+  )
+}
+
+/** A collapsed file that can be viewed, copied and saved. */
 function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element {
-  const { name, text } = file
-  const fileName = getBaseName(name)
+  const { name: filePath, text } = file
+  const fileName = getBaseName(filePath)
   return (
     <details className={styles['file']}>
       <summary>
-        <code>{name}</code> {formatKinds(file)}
+        <code>{filePath}</code> {formatObjectKinds(file)}
       </summary>
       <div>
         <CopyButton getText={() => text} contentName={fileName} variant="plain" />
@@ -145,4 +200,16 @@ function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element
       <pre>{text}</pre>
     </details>
   )
+}
+
+/**
+ * Returns a text such as `Namespace, HelmRepository and HelmRelease`. It is empty if the file is not YAML, or
+ * has too many kinds.
+ */
+function formatObjectKinds({ text, language }: TargetFile): string {
+  if (language !== 'yaml') return ''
+  const kindLines = [...text.matchAll(kindLinePattern)]
+  const kinds = new Set(kindLines.map((match) => match.groups?.['kind'] ?? ''))
+  if (kinds.size > maxListedKinds) return ''
+  return new Intl.ListFormat(getLanguageId()).format(kinds)
 }

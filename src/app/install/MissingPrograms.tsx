@@ -19,11 +19,12 @@ import { Commands } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'
 
-const systems = Object.keys(systemNames) as readonly OperatingSystem[]
+const operatingSystems = Object.keys(systemNames) as readonly OperatingSystem[]
 
-interface MissingProgramsProps {
-  readonly target: TargetId
-  /** Whether the host cluster is on the visitor's computer, and may not exist yet. */
+interface RequiredProgramsProps {
+  /** The selected installer or export format. */
+  readonly targetId: TargetId
+  /** Whether the virtual cluster will run on the user's computer, where a host cluster may not exist yet. */
   readonly isLocal: boolean
 }
 
@@ -31,14 +32,18 @@ interface MissingProgramsProps {
  * The section "Get the tools" of the Install step. It shows how to install the programs that the steps use,
  * and how to create a local kind cluster.
  */
-export function MissingPrograms({ target, isLocal }: MissingProgramsProps): React.JSX.Element {
-  const version = useWizard(({ catalog }) => catalog.chartVersion)
-  const nodes = useWizard(({ view }) => findMaxReplicas(view.effective))
+export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): React.JSX.Element {
+  const chartVersion = useWizard(({ catalog }) => catalog.chartVersion)
+  // The kind cluster should have a node for each replica.
+  const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effective))
   const [system, setSystem] = useState(detectOperatingSystem)
   const [isOpen, setOpen] = useState(isLocal)
+  const target = getTarget(targetId)
   // The Docker driver is local too, but needs no host cluster.
-  const needsKind = isLocal && !findHostlessInstaller(getTarget(target))
-  const programs = listRequiredPrograms(getTarget(target), needsKind)
+  const needsHostCluster = !findHostlessInstaller(target)
+  const needsKindCluster = isLocal && needsHostCluster
+  const programs = listRequiredPrograms(target, needsKindCluster)
+  const installScript = buildShellScript(formatProgramInstallScript(system, programs, chartVersion), 'posix')
   return (
     <Fold
       title={messages.getTools()}
@@ -52,16 +57,18 @@ export function MissingPrograms({ target, isLocal }: MissingProgramsProps): Reac
           <SegmentedControl
             name="system"
             label={messages.system()}
-            options={systems.map((value) => ({ value, label: systemNames[value] }))}
+            options={operatingSystems.map((value) => ({ value, label: systemNames[value] }))}
             value={system}
-            onChange={(value) => setSystem(systems.find((candidate) => candidate === value) ?? system)}
+            onChange={(value) =>
+              setSystem(operatingSystems.find((candidate) => candidate === value) ?? system)
+            }
           />
         </div>
-        <Commands script={buildShellScript(formatProgramInstallScript(system, programs, version), 'posix')} />
-        {needsKind && (
+        <Commands script={installScript} />
+        {needsKindCluster && (
           <>
             <h2>{messages.localCluster()}</h2>
-            <Commands script={createLocalCluster(nodes, system)} />
+            <Commands script={createLocalCluster(kindNodeCount, system)} />
           </>
         )}
       </section>

@@ -10,42 +10,46 @@ import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 
 const messages = {
   title: () => t`Scheduled backups`,
-  none: () => t`No backups. Deleting the namespace loses all data.`,
-  volume: () => t`If the namespace or the host cluster is lost, so are the backups.`,
-  details: () => t`The schedule and the location are in Persistence.`,
-  manual: () => t`Manual backup`,
+  noBackupsWarning: () => t`No backups. Deleting the namespace loses all data.`,
+  backupsOnHostWarning: () => t`If the namespace or the host cluster is lost, so are the backups.`,
+  whereToConfigure: () => t`The schedule and the location are in Persistence.`,
+  manualBackupButton: () => t`Manual backup`,
 }
+
+/** These answers keep the backups on a volume in the host cluster. */
+const answersWithBackupsOnHost = new Set(['volume', 'container'])
 
 /**
  * A row on the Install step that offers backups for a production cluster that has none. It stays for this
  * visit of the step, so that the answer can be undone.
  */
 export function NoBackups(): React.JSX.Element | null {
-  const isMissing = useWizard(({ config, view }) => lacksBackups(config, view))
-  const [wasMissing] = useState(isMissing)
-  // Undefined if this configuration cannot have scheduled backups. The row then links to the manual backup.
+  const lacksBackupsNow = useWizard(({ config, view }) => lacksBackups(config, view))
+  const [lackedBackupsOnMount] = useState(lacksBackupsNow)
+  // There is no question if this configuration cannot have scheduled backups. The row then links to the
+  // runbook's chapter on manual backups.
   const backupQuestion = useWizard(({ config, view }) => findBackupQuestion(config, view))
   const answers = useDeepEqualSelector((state) => backupQuestion?.answers(state) ?? [])
-  const answerValue = useWizard((state) => backupQuestion?.read(state) ?? '')
-  if (!isMissing && !wasMissing) return null
-  // These two answers keep the backups on a volume in the host cluster.
-  const isVolume = answerValue === 'volume' || answerValue === 'container'
-  let note = messages.details
-  if (isMissing) note = messages.none
-  else if (isVolume) note = messages.volume
+  const selectedAnswer = useWizard((state) => backupQuestion?.read(state) ?? '')
+  if (!lacksBackupsNow && !lackedBackupsOnMount) return null
+  const hint = lacksBackupsNow ? messages.noBackupsWarning() : describeChosenBackups(selectedAnswer)
   return (
-    <LabelledRow title={messages.title()} note={note()}>
+    <LabelledRow title={messages.title()} note={hint}>
       {backupQuestion ? (
         <SegmentedControl
           name="install-backups"
           label={messages.title()}
           options={answers.map(({ value, title }) => ({ value, label: title }))}
-          value={answerValue}
+          value={selectedAnswer}
           onChange={(answer) => dispatch({ type: 'answer', control: backupQuestion, answer })}
         />
       ) : (
-        <Button onClick={() => openRunbookChapter('back-up')}>{messages.manual()}</Button>
+        <Button onClick={() => openRunbookChapter('back-up')}>{messages.manualBackupButton()}</Button>
       )}
     </LabelledRow>
   )
+}
+
+function describeChosenBackups(answer: string): string {
+  return answersWithBackupsOnHost.has(answer) ? messages.backupsOnHostWarning() : messages.whereToConfigure()
 }

@@ -10,17 +10,18 @@ import { messages } from './messages.ts'
 // The group "Optional steps and help" at the end of the Install step.
 
 /** Links to the optional steps of the wizard, each with a summary of its current settings. */
-function OptionalSteps(): React.JSX.Element {
-  const steps = useSteps('install').filter(({ isOptional }) => isOptional)
-  const summaries = useDeepEqualSelector(({ view, config }) =>
-    steps.map(({ id }) => summariseStep(id, view, config)),
+function OptionalStepLinks(): React.JSX.Element {
+  const currentStepId = 'install'
+  const steps = useSteps(currentStepId).filter(({ isOptional }) => isOptional)
+  const summariesByStepId = useDeepEqualSelector(({ view, config }) =>
+    Object.fromEntries(steps.map(({ id }) => [id, summariseStep(id, view, config)])),
   )
   return (
     <ul className={styles['optional']} aria-label={messages.optionalSteps()}>
-      {steps.map(({ id, title }, index) => (
+      {steps.map(({ id, title }) => (
         <li key={id}>
           <a href={`#${id}`}>
-            {translate(title)}: <span>{summaries[index]}</span>
+            {translate(title)}: <span>{summariesByStepId[id]}</span>
           </a>
         </li>
       ))}
@@ -32,7 +33,7 @@ function OptionalSteps(): React.JSX.Element {
 export const SeeAlso = ({ children }: React.PropsWithChildren): React.JSX.Element => (
   <Group title={messages.seeAlso()}>
     <Panel>
-      <OptionalSteps />
+      <OptionalStepLinks />
       <PanelRow className={styles['runbook']}>
         <a href="#runbook">{messages.runbook()}</a>
         <small>{messages.runbookHelp()}</small>

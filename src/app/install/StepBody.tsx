@@ -7,12 +7,13 @@ import { messages } from './messages.ts'
 
 // Displays one step of the installation guide. Long and optional commands are collapsed.
 
-/** The virtual cluster works without these steps. */
+/** The virtual cluster works without these steps, which deploy something into it and try out a backup. */
 const optionalStepIds = new Set(['deploy', 'backup-trial'])
-const neverFoldedStepIds = new Set(['secrets', 'commit', 'install', 'join'])
-const maxLines = 12
+/** These steps are the installation itself, so their commands stay visible however long they are. */
+const essentialStepIds = new Set(['secrets', 'commit', 'install', 'join'])
+const maxExpandedLines = 12
 /** Commands with more characters than this are collapsed too, because long lines wrap. */
-const maxChars = 600
+const maxExpandedCharacters = 600
 
 interface StepBodyProps {
   readonly step: InstallStep
@@ -23,10 +24,10 @@ interface StepBodyProps {
  * The commands and the note of a step. The note may be a warning, so it is collapsed only in optional steps.
  */
 export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element {
-  const text = joinScriptParts(step.script)
-  const lineCount = text.split('\n').length
+  const scriptText = joinScriptParts(step.script)
+  const lineCount = scriptText.split('\n').length
   const note = step.note && <p>{step.note}</p>
-  const commands = text !== '' && (
+  const commands = scriptText !== '' && (
     <>
       <Commands script={step.script} />
       {needsBash && <p>{messages.needsBash()}</p>}
@@ -34,25 +35,26 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
   )
   if (optionalStepIds.has(step.id))
     return (
-      <Folded title={t`Optional: show the commands`}>
+      <CollapsedSection title={t`Optional: show the commands`}>
         {commands}
         {note}
-      </Folded>
+      </CollapsedSection>
     )
-  const isLong = lineCount > maxLines || text.length > maxChars
+  const isLong = lineCount > maxExpandedLines || scriptText.length > maxExpandedCharacters
+  const isTooLongToShow = isLong && !essentialStepIds.has(step.id)
   // A checklist already shows each command, so the complete script is collapsed.
-  const isFolded = step.checklist !== undefined || (isLong && !neverFoldedStepIds.has(step.id))
+  const isCollapsed = step.checklist !== undefined || isTooLongToShow
   const title = step.checklist ? t`All commands at once` : t`Show the commands (${lineCount} lines)`
   return (
     <>
       {step.checklist && <Checklist rows={step.checklist} />}
-      {isFolded ? <Folded title={title}>{commands}</Folded> : commands}
+      {isCollapsed ? <CollapsedSection title={title}>{commands}</CollapsedSection> : commands}
       {note}
     </>
   )
 }
 
-const Folded = ({
+const CollapsedSection = ({
   title,
   children,
 }: React.PropsWithChildren<{ readonly title: string }>): React.JSX.Element => (

@@ -10,8 +10,9 @@ import { messages } from './messages.ts'
  */
 export function WithoutLicence(): React.JSX.Element | null {
   const licenceFindings = useWizard(({ view }) => view.licenceFindings)
-  const fixes = licenceFindings.flatMap(({ fix }) => fix ?? [])
-  if (fixes.length === 0 || fixes.length < licenceFindings.length) return null
+  const fixes = licenceFindings.map(({ fix }) => fix).filter((fix) => fix !== undefined && fix !== null)
+  const canFixEveryFinding = fixes.length > 0 && fixes.length === licenceFindings.length
+  if (!canFixEveryFinding) return null
   return (
     <p>
       {messages.noPlatform()}{' '}

@@ -1,6 +1,9 @@
 import { t } from '../../i18n/index.ts'
 
-/** Messages of the last step. */
+/**
+ * The texts of the wizard's last step, which is "Install" for a new virtual cluster and "Apply" for a running
+ * one.
+ */
 export const messages = {
   install: () => t`Install`,
   apply: () => t`Apply`,
@@ -26,6 +29,10 @@ export const messages = {
   shell: () => t`Shell`,
   needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
   valueLines: (count: number) => t`${count} lines of values`,
+  /**
+   * The keys say why the values are in a file instead of the command: the installer `always` reads a file,
+   * the values have a `secret`, or they are `unsuitable` for pasting into a terminal.
+   */
   whyFile: {
     always: () => t`Download the values first, and run the command in the same folder.`,
     secret: () =>

@@ -4,7 +4,10 @@ import { type AskLanguageWorker, createLanguageClient } from './language-client.
 // oxlint-disable-next-line import/default
 import languageWorkerUrl from './language.worker.ts?worker&url'
 
-/** Asks the page's only language worker for the completions, hover help or problems of a values text. */
+/**
+ * Asks the worker of the values editor for the completions, hover help or problems of a text. The whole page
+ * shares one such worker.
+ */
 export const askLanguage: AskLanguageWorker = createLanguageClient(
   createWorkerConnector({
     policyName: 'wizard-language',

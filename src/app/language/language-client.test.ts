@@ -43,7 +43,7 @@ test('sends the version once and again after it changes', async () => {
   const { ask, sent, starts } = client()
   const [newest, older] = [await catalogOf('0.36'), await catalogOf('0.35')]
   for (const catalog of [newest, newest, older]) void ask(catalog, question, never)
-  expect(kinds(sent)).toEqual(['open', 'ask', 'ask', 'open', 'ask'])
+  expect(kinds(sent)).toEqual(['configure', 'ask', 'ask', 'configure', 'ask'])
   expect(starts()).toBe(1)
 })
 
@@ -51,8 +51,8 @@ test('matches each answer with its question', async () => {
   const { ask, reply } = client()
   const catalog = await catalogOf('0.36')
   const [first, second] = [ask(catalog, question, never), ask(catalog, question, never)]
-  reply({ id: 2, answer: { kind: 'hover', found: null } })
-  reply({ id: 1, answer: { kind: 'complete', found: [] } })
+  reply({ id: 2, answer: { kind: 'hover', result: null } })
+  reply({ id: 1, answer: { kind: 'complete', result: [] } })
   expect([(await first)?.kind, (await second)?.kind]).toEqual(['complete', 'hover'])
 })
 
@@ -61,9 +61,9 @@ test('drops a cancelled question without an answer', async () => {
   const controller = new AbortController()
   const asked = ask(await catalogOf('0.36'), question, controller.signal)
   controller.abort()
-  reply({ id: 1, answer: { kind: 'problems', found: [] } })
+  reply({ id: 1, answer: { kind: 'problems', result: [] } })
   expect(await asked).toBeNull()
-  expect(kinds(sent)).toEqual(['open', 'ask', 'drop'])
+  expect(kinds(sent)).toEqual(['configure', 'ask', 'cancel'])
 })
 
 test('requests missing data again with the next question', async () => {
@@ -73,7 +73,7 @@ test('requests missing data again with the next question', async () => {
   reply({ id: 1, answer: { kind: 'failed' } })
   expect(await asked).toBeNull()
   void ask(catalog, question, never)
-  expect(kinds(sent)).toEqual(['open', 'ask', 'open', 'ask'])
+  expect(kinds(sent)).toEqual(['configure', 'ask', 'configure', 'ask'])
 })
 
 test('answers all open questions if the worker fails and starts it at most three times', async () => {

@@ -3,43 +3,58 @@ import { getLanguageId } from '../../i18n/index.ts'
 import { type WorkerConnector, WorkerClient } from '../base/loading/worker-client.ts'
 import type { LanguageAnswer, LanguageQuestion, LanguageReply, LanguageRequest } from './serve-questions.ts'
 
-// The main-thread side of the language worker, which computes completions, hover help and problems for the
-// values editor.
+// The page's side of the worker that computes completions, hover help and problems for the values editor.
 
-/** Asks about a text of the chart version. Null if the question was cancelled or the worker cannot answer. */
+/**
+ * Sends a query about a values text, which the worker answers with the catalog of one chart version. Resolves
+ * with null if the query was cancelled or the worker cannot answer.
+ */
 export type AskLanguageWorker = (
   catalog: Catalog,
-  question: LanguageQuestion,
+  query: LanguageQuestion,
   signal: AbortSignal,
 ) => Promise<LanguageAnswer | null>
 
-/** Limits retries if the script cannot be loaded. */
-const maxStarts = 3
+/** Limits the retries if the worker's script cannot be loaded. */
+const maxWorkerStarts = 3
 
-/** Starts a worker with the first question and restarts it a few times after failures. */
+/**
+ * Returns a function that starts the worker with the first query, and restarts it a few times after failures.
+ */
 export function createLanguageClient(
-  start: WorkerConnector<LanguageRequest, LanguageReply>,
+  connectWorker: WorkerConnector<LanguageRequest, LanguageReply>,
 ): AskLanguageWorker {
-  let openedCatalog: Catalog | null = null
+  const worker = new WorkerClient<LanguageRequest, LanguageReply, LanguageAnswer>(connectWorker, {
+    onReply: handleReply,
+  })
+  let catalogInWorker: Catalog | null = null
   let startCount = 0
-  const onReply = ({ id, answer }: LanguageReply): void => {
-    // Loading the worker's data may succeed next time, so the next question sends the catalog again.
-    if (answer.kind === 'failed') openedCatalog = null
-    worker.resolve(id, answer.kind === 'failed' ? null : answer)
+
+  function handleReply({ id, answer }: LanguageReply): void {
+    const hasFailed = answer.kind === 'failed'
+    // Loading the worker's data may succeed next time, so the next query sends the catalog again.
+    if (hasFailed) catalogInWorker = null
+    worker.resolve(id, hasFailed ? null : answer)
   }
-  const worker = new WorkerClient<LanguageRequest, LanguageReply, LanguageAnswer>(start, { onReply })
-  return (catalog, question, signal) => {
-    if (!worker.isRunning && startCount < maxStarts) {
-      startCount++
-      openedCatalog = null
-      worker.start()
-    }
+
+  function startWorkerIfNeeded(): void {
+    if (worker.isRunning || startCount >= maxWorkerStarts) return
+    startCount++
+    catalogInWorker = null
+    worker.start()
+  }
+
+  return (catalog, query, signal) => {
+    startWorkerIfNeeded()
     if (!worker.isRunning || signal.aborted) return Promise.resolve(null)
-    if (openedCatalog !== catalog) worker.post({ kind: 'open', catalog, language: getLanguageId() })
-    openedCatalog = catalog
-    return worker.sendAndAwaitResult((id) => worker.post({ kind: 'ask', id, question }), {
+    if (catalogInWorker !== catalog) {
+      const userLanguageId = getLanguageId()
+      worker.post({ kind: 'configure', catalog, language: userLanguageId })
+      catalogInWorker = catalog
+    }
+    return worker.sendAndAwaitResult((id) => worker.post({ kind: 'ask', id, question: query }), {
       signal,
-      buildCancelMessage: (id) => ({ kind: 'drop', id }),
+      buildCancelMessage: (id) => ({ kind: 'cancel', id }),
     })
   }
 }

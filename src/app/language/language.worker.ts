@@ -3,5 +3,5 @@ import { loadLanguage, type LanguageRequest, serveQuestions } from './serve-ques
 // The worker that computes completions, hover help and problems for the values editor, so that they do not
 // block the page.
 
-const serve = serveQuestions(loadLanguage, (reply) => postMessage(reply))
-addEventListener('message', ({ data }: MessageEvent<LanguageRequest>) => void serve(data))
+const handleMessage = serveQuestions(loadLanguage, (reply) => postMessage(reply))
+addEventListener('message', ({ data }: MessageEvent<LanguageRequest>) => void handleMessage(data))

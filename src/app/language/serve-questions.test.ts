@@ -24,11 +24,11 @@ async function repliesTo(
   return replies
 }
 const codes = ({ answer }: LanguageReply): readonly string[] =>
-  answer.kind === 'problems' ? answer.found.map(({ code }) => code) : [answer.kind]
+  answer.kind === 'problems' ? answer.result.map(({ code }) => code) : [answer.kind]
 
 test('answers for the version that was opened last', async () => {
-  const old: LanguageRequest = { kind: 'open', catalog: await catalogOf('0.24'), language: 'en' }
-  const now: LanguageRequest = { kind: 'open', catalog: await catalogOf('0.36'), language: 'en' }
+  const old: LanguageRequest = { kind: 'configure', catalog: await catalogOf('0.24'), language: 'en' }
+  const now: LanguageRequest = { kind: 'configure', catalog: await catalogOf('0.36'), language: 'en' }
   const text = 'sleepMode:\n  enabled: true\n'
   const replies = await repliesTo([old, ask(1, text), now, ask(2, text)])
   expect(replies.map((reply) => [reply.id, codes(reply)])).toEqual([
@@ -40,22 +40,24 @@ test('answers for the version that was opened last', async () => {
 test('answers completion and hover questions', async () => {
   const text = 'sync:\n  toHost:\n'
   const replies = await repliesTo([
-    { kind: 'open', catalog: await catalogOf('0.36'), language: 'en' },
+    { kind: 'configure', catalog: await catalogOf('0.36'), language: 'en' },
     { kind: 'ask', id: 1, question: { kind: 'hover', text, offset: 8 } },
     { kind: 'ask', id: 2, question: { kind: 'complete', text: 'syn', offset: 3 } },
   ])
-  expect(replies[0]?.answer).toMatchObject({ kind: 'hover', found: { path: ['sync', 'toHost'] } })
+  expect(replies[0]?.answer).toMatchObject({ kind: 'hover', result: { path: ['sync', 'toHost'] } })
   expect(replies[1]?.answer).toMatchObject({ kind: 'complete' })
 })
 
 test('does not answer a cancelled question', async () => {
-  const open: LanguageRequest = { kind: 'open', catalog: await catalogOf('0.36'), language: 'en' }
-  const replies = await repliesTo([open, ask(1, 'a: 1\n'), ask(2, 'b: 1\n'), { kind: 'drop', id: 1 }])
+  const configure: LanguageRequest = { kind: 'configure', catalog: await catalogOf('0.36'), language: 'en' }
+  const replies = await repliesTo([configure, ask(1, 'a: 1\n'), ask(2, 'b: 1\n'), { kind: 'cancel', id: 1 }])
   expect(replies.map(({ id }) => id)).toEqual([2])
 })
 
 test('reports failed loading for all questions', async () => {
-  const open: LanguageRequest = { kind: 'open', catalog: await catalogOf('0.36'), language: 'en' }
-  const replies = await repliesTo([ask(1, ''), open, ask(2, '')], () => Promise.reject(new Error('offline')))
+  const configure: LanguageRequest = { kind: 'configure', catalog: await catalogOf('0.36'), language: 'en' }
+  const replies = await repliesTo([ask(1, ''), configure, ask(2, '')], () =>
+    Promise.reject(new Error('offline')),
+  )
   expect(replies.map(codes)).toEqual([['failed'], ['failed']])
 })

@@ -13,89 +13,94 @@ import { loadLocale } from '../../i18n/languages.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
-// The logic of the language worker, and the messages that it exchanges with the page. A "question" asks for
-// the completions, hover help or problems of a values text. `LanguageData` is what the answers need to know
-// about the chart, whereas `LanguageId` is the user's language, such as German.
+// The logic of the worker that supports the values editor, and the messages that it exchanges with the page.
+// The page sends queries for the completions, hover help or problems of a text, and the worker answers them.
 
-function answerQuestion(question: LanguageQuestion, language: LanguageData): LanguageAnswer {
-  const { kind, text } = question
-  if (kind === 'complete') return { kind, found: listCompletions(text, question.offset, language) }
-  if (kind === 'hover') return { kind, found: findHover(text, question.offset, language) }
-  return { kind, found: findValuesTextProblems(text, language) }
-}
-
-/** Loads everything needed to answer questions about a chart version. Rejects if a part cannot be loaded. */
-export async function loadLanguage(catalog: Catalog, language: LanguageId): Promise<LanguageData> {
-  // "Lifetimes" say in which chart versions each setting exists.
-  const [lifetimes, settings] = await Promise.all([
-    loadLifetimeLookup(),
-    loadKnownSettingsTree(),
-    loadLocale(language),
-  ])
-  return { catalog, lifetimes, settings, help: findHelpText }
-}
-
-/** A question about a values text. Offsets count UTF-16 code units. */
+/** Offsets count UTF-16 code units. */
 export type LanguageQuestion =
   | { readonly kind: 'complete'; readonly text: string; readonly offset: number }
   | { readonly kind: 'hover'; readonly text: string; readonly offset: number }
   | { readonly kind: 'problems'; readonly text: string }
 
-/**
- * A request to the worker. `open` sets the chart version and language of all following questions; `drop`
- * cancels a question.
- */
-export type LanguageRequest =
-  | { readonly kind: 'open'; readonly catalog: Catalog; readonly language: LanguageId }
-  | { readonly kind: 'ask'; readonly id: number; readonly question: LanguageQuestion }
-  | { readonly kind: 'drop'; readonly id: number }
-
-/** An answer of the worker; `failed` if required data could not be loaded. */
+/** An answer has the kind of its query, or is `failed` if it could not be computed. */
 export type LanguageAnswer =
-  | { readonly kind: 'complete'; readonly found: readonly Completion[] }
-  | { readonly kind: 'hover'; readonly found: Hover | null }
-  | { readonly kind: 'problems'; readonly found: readonly TextProblem[] }
+  | { readonly kind: 'complete'; readonly result: readonly Completion[] }
+  | { readonly kind: 'hover'; readonly result: Hover | null }
+  | { readonly kind: 'problems'; readonly result: readonly TextProblem[] }
   | { readonly kind: 'failed' }
 
+/** `configure` sets the chart version and the user's language, such as German, for all later queries. */
+export type LanguageRequest =
+  | { readonly kind: 'configure'; readonly catalog: Catalog; readonly language: LanguageId }
+  | { readonly kind: 'ask'; readonly id: number; readonly question: LanguageQuestion }
+  | { readonly kind: 'cancel'; readonly id: number }
+
 export interface LanguageReply {
+  /** The ID of the query that is answered. */
   readonly id: number
   readonly answer: LanguageAnswer
 }
 
 /**
- * Replies to questions, each in its own task so that a question cancelled in the meantime is skipped. `load`
- * provides the data for the answers; if it fails, all questions are answered with `failed` until the next
- * `open`.
+ * Returns the function that handles the messages from the page. If `loadData` fails, every query is answered
+ * with `failed` until the next `configure`.
  */
 export function serveQuestions(
-  load: (catalog: Catalog, language: LanguageId) => Promise<LanguageData>,
-  reply: (reply: LanguageReply) => void,
-): (request: LanguageRequest) => Promise<void> {
-  const pendingIds = new Set<number>()
-  let languagePromise: Promise<LanguageData | null> = Promise.resolve(null)
-  return async (request) => {
-    if (request.kind === 'open') {
-      // Failures are reported with the answers.
-      languagePromise = load(request.catalog, request.language).catch(() => null)
-      return
-    }
-    if (request.kind === 'drop') {
-      pendingIds.delete(request.id)
-      return
-    }
-    const { id, question } = request
-    pendingIds.add(id)
-    const loadedLanguage = await languagePromise
+  loadData: (catalog: Catalog, userLanguageId: LanguageId) => Promise<LanguageData>,
+  postToPage: (message: LanguageReply) => void,
+): (message: LanguageRequest) => Promise<void> {
+  const pendingQueryIds = new Set<number>()
+  let editorDataPromise: Promise<LanguageData | null> = Promise.resolve(null)
+
+  async function answerUnlessCancelled(id: number, query: LanguageQuestion): Promise<void> {
+    pendingQueryIds.add(id)
+    const editorData = await editorDataPromise
+    // Let a `cancel` message that is already on its way arrive first.
     await yieldToEventLoop()
-    const wasCancelled = !pendingIds.has(id)
+    const wasCancelled = !pendingQueryIds.has(id)
     if (wasCancelled) return
-    pendingIds.delete(id)
+    pendingQueryIds.delete(id)
     try {
-      reply({ id, answer: loadedLanguage ? answerQuestion(question, loadedLanguage) : { kind: 'failed' } })
+      postToPage({ id, answer: editorData ? computeAnswer(query, editorData) : { kind: 'failed' } })
     } catch (error) {
-      // An internal error: log it to the console, but still answer the question.
-      reply({ id, answer: { kind: 'failed' } })
+      // The page must get an answer even after an internal error. Rethrowing shows the error in the console.
+      postToPage({ id, answer: { kind: 'failed' } })
       throw error
     }
   }
+
+  return async (message) => {
+    switch (message.kind) {
+      case 'configure':
+        editorDataPromise = loadData(message.catalog, message.language).catch(() => null)
+        return
+      case 'cancel':
+        pendingQueryIds.delete(message.id)
+        return
+      case 'ask':
+        await answerUnlessCancelled(message.id, message.question)
+    }
+  }
+}
+
+/**
+ * Loads everything that is needed to answer queries about a chart version. Rejects if a part cannot be
+ * loaded.
+ */
+export async function loadLanguage(catalog: Catalog, userLanguageId: LanguageId): Promise<LanguageData> {
+  // Lifetimes say in which chart versions each setting exists. Loading the locale only activates the
+  // translations, so it has no result.
+  const [lifetimes, knownSettingsTree] = await Promise.all([
+    loadLifetimeLookup(),
+    loadKnownSettingsTree(),
+    loadLocale(userLanguageId),
+  ])
+  return { catalog, lifetimes, settings: knownSettingsTree, help: findHelpText }
+}
+
+function computeAnswer(query: LanguageQuestion, editorData: LanguageData): LanguageAnswer {
+  const { kind, text } = query
+  if (kind === 'complete') return { kind, result: listCompletions(text, query.offset, editorData) }
+  if (kind === 'hover') return { kind, result: findHover(text, query.offset, editorData) }
+  return { kind, result: findValuesTextProblems(text, editorData) }
 }

@@ -12,72 +12,31 @@ import styles from './OpenExisting.module.css'
 
 // The list of drafts in the view "Open existing". A draft is earlier work that is saved in this browser.
 
-function openDraft({ config }: Draft): void {
-  if (isSameConfig(config, getWizardState().config)) navigate('start')
-  // Facts that were confirmed for the current work do not apply to the draft.
-  else openConfiguration({ ...config, cluster: { confirmed: [], ...config.cluster } })
-}
-
-/** Formats times for the page language and the user's region. */
-function createTimeFormat(): Intl.DateTimeFormat {
-  const language = getLanguageId()
-  const regionalLanguages = navigator.languages.filter((tag) => tag.startsWith(language))
-  return new Intl.DateTimeFormat([...regionalLanguages, language], {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  })
-}
-
 /** Opening a draft copies it into this tab and keeps the draft. */
 export function Drafts(): React.JSX.Element {
   const [drafts, setDrafts] = useState(listRecentDrafts)
-  const heading = useRef<HTMLHeadingElement>(null)
+  const headingRef = useRef<HTMLHeadingElement>(null)
   const timeFormat = createTimeFormat()
-  const remove = (draftsToRemove: readonly Draft[]): void => {
-    for (const { id } of draftsToRemove) removeDraft(id)
+  const deleteDrafts = (draftsToDelete: readonly Draft[]): void => {
+    for (const { id } of draftsToDelete) removeDraft(id)
     setDrafts(listRecentDrafts())
-    heading.current?.focus()
+    headingRef.current?.focus()
   }
   return (
     <section className={styles['part']}>
-      <h2 ref={heading} tabIndex={-1}>
+      <h2 ref={headingRef} tabIndex={-1}>
         {messages.drafts()}
       </h2>
       {drafts.length > 0 && (
         <Panel>
           <ul className={styles['drafts']}>
             {drafts.map((draft) => (
-              <li key={draft.id}>
-                <div>
-                  <b>{draft.config.release.name}</b>
-                  <span>
-                    {describeConfig(draft.config)}
-                    {draft.saved !== null && (
-                      <>
-                        ,{' '}
-                        <time dateTime={new Date(draft.saved).toISOString()}>
-                          {timeFormat.format(draft.saved)}
-                        </time>
-                      </>
-                    )}
-                  </span>
-                </div>
-                <Button
-                  size="small"
-                  variant="quiet"
-                  aria-label={messages.removeDraft(draft.config.release.name)}
-                  onClick={() => remove([draft])}
-                >
-                  {messages.remove()}
-                </Button>
-                <Button
-                  size="small"
-                  aria-label={messages.openDraft(draft.config.release.name)}
-                  onClick={() => openDraft(draft)}
-                >
-                  {messages.open()}
-                </Button>
-              </li>
+              <DraftRow
+                key={draft.id}
+                draft={draft}
+                timeFormat={timeFormat}
+                onDelete={() => deleteDrafts([draft])}
+              />
             ))}
           </ul>
         </Panel>
@@ -85,11 +44,64 @@ export function Drafts(): React.JSX.Element {
       <p>
         {drafts.length === 0 && messages.noDrafts()} {messages.draftsLead(maxDrafts)}{' '}
         {drafts.length > 1 && (
-          <Button variant="link" size="small" onClick={() => remove(drafts)}>
+          <Button variant="link" size="small" onClick={() => deleteDrafts(drafts)}>
             {messages.removeAll()}
           </Button>
         )}
       </p>
     </section>
   )
+}
+
+interface DraftRowProps {
+  readonly draft: Draft
+  readonly timeFormat: Intl.DateTimeFormat
+  readonly onDelete: () => void
+}
+
+function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Element {
+  const releaseName = draft.config.release.name
+  const savedTimeMs = draft.saved
+  return (
+    <li>
+      <div>
+        <b>{releaseName}</b>
+        <span>
+          {describeConfig(draft.config)}
+          {savedTimeMs !== null && (
+            <>
+              , <time dateTime={new Date(savedTimeMs).toISOString()}>{timeFormat.format(savedTimeMs)}</time>
+            </>
+          )}
+        </span>
+      </div>
+      <Button size="small" variant="quiet" aria-label={messages.removeDraft(releaseName)} onClick={onDelete}>
+        {messages.remove()}
+      </Button>
+      <Button size="small" aria-label={messages.openDraft(releaseName)} onClick={() => openDraft(draft)}>
+        {messages.open()}
+      </Button>
+    </li>
+  )
+}
+
+function openDraft({ config }: Draft): void {
+  const isAlreadyOpen = isSameConfig(config, getWizardState().config)
+  if (isAlreadyOpen) {
+    navigate('start')
+    return
+  }
+  // The draft is merged into the current config. Without the empty default, a draft that has no confirmed
+  // facts would inherit the current ones.
+  openConfiguration({ ...config, cluster: { confirmed: [], ...config.cluster } })
+}
+
+/** Formats times for the page language and the user's region. */
+function createTimeFormat(): Intl.DateTimeFormat {
+  const languageId = getLanguageId()
+  const regionalLocales = navigator.languages.filter((locale) => locale.startsWith(languageId))
+  return new Intl.DateTimeFormat([...regionalLocales, languageId], {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  })
 }

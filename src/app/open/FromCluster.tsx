@@ -4,6 +4,7 @@ import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { navigate } from '../base/routing/route.ts'
+import type { ListedRelease } from '../import/helm-list.ts'
 import { useImportState } from '../import/import-session.ts'
 import { buildHelmGetCommands, helmListCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
@@ -12,47 +13,60 @@ import styles from './OpenExisting.module.css'
 // The section "Get it from the cluster" of the view "Open existing". It shows the Helm commands that print
 // the version and values of a running release.
 
-/**
- * Opens the table of virtual clusters, with the dialog that reads them from kubectl output in front of it.
- */
-function openClusterList(): void {
-  navigate('clusters')
-  openDialog({ name: 'import-running-clusters' })
-}
+const placeholderRelease: ListedRelease = { name: 'NAME', namespace: 'NAMESPACE' }
 
 /** If the user has pasted the output of `helm list`, its names are filled into the commands. */
 export function FromCluster(): React.JSX.Element {
   const releases = useImportState((state) => state.helmListReleases)
-  const [chosenId, setChosenId] = useState('')
-  const ids = releases.map((release) => `${release.namespace}/${release.name}`)
-  // A single release is selected automatically. Without a selection, the commands have placeholders.
-  const selectedIndex = ids.length === 1 ? 0 : ids.indexOf(chosenId)
-  const { name = 'NAME', namespace = 'NAMESPACE' } = releases[selectedIndex] ?? {}
+  const [selectedId, setSelectedId] = useState('')
+  const { name, namespace } = findSelectedRelease(releases, selectedId) ?? placeholderRelease
+  const hasReleases = releases.length > 0
+  // The pasted text may contain the same row twice.
+  const uniqueIds = [...new Set(releases.map(formatReleaseId))]
   return (
     <section className={styles['part']}>
       <h2>{messages.getIt()}</h2>
       <CommandBlock text={helmListCommand} />
-      <p aria-live="polite" data-listed={ids.length > 0}>
-        {ids.length > 0 ? messages.listed(ids.length) : messages.firstCommand()}
+      <p aria-live="polite" data-listed={hasReleases}>
+        {hasReleases ? messages.listed(releases.length) : messages.firstCommand()}
       </p>
-      {ids.length > 1 && (
+      {releases.length > 1 && (
         <SelectInput
           aria-label={messages.whichOne()}
-          value={chosenId}
+          value={selectedId}
           options={[
             { value: '', label: messages.whichOne() },
-            ...[...new Set(ids)].map((value) => ({ value, label: value })),
+            ...uniqueIds.map((id) => ({ value: id, label: id })),
           ]}
-          onChange={({ target }) => setChosenId(target.value)}
+          onChange={({ target }) => setSelectedId(target.value)}
         />
       )}
       <CommandBlock text={buildHelmGetCommands(name, namespace)} />
       <p>{messages.gitIsBetter()}</p>
       <p>
-        <Button variant="link" size="small" aria-haspopup="dialog" onClick={openClusterList}>
+        <Button variant="link" size="small" aria-haspopup="dialog" onClick={openClusterTable}>
           {messages.listAll()}
         </Button>
       </p>
     </section>
   )
+}
+
+/** A single release is selected automatically. */
+function findSelectedRelease(
+  releases: readonly ListedRelease[],
+  selectedId: string,
+): ListedRelease | undefined {
+  if (releases.length === 1) return releases[0]
+  return releases.find((release) => formatReleaseId(release) === selectedId)
+}
+
+function formatReleaseId({ namespace, name }: ListedRelease): string {
+  return `${namespace}/${name}`
+}
+
+/** Opens the table of virtual clusters, and the dialog that fills the table from kubectl output. */
+function openClusterTable(): void {
+  navigate('clusters')
+  openDialog({ name: 'import-running-clusters' })
 }

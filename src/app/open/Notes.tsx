@@ -8,15 +8,15 @@ import { groupNotes } from './note-groups.ts'
  * Lists the notes of an import: which settings were unknown, missing, changed or moved. Only the unknown ones
  * are expanded.
  */
-export function Notes({ found: source }: { readonly found: ParsedSource }): React.JSX.Element {
+export function Notes({ parsedImport }: { readonly parsedImport: ParsedSource }): React.JSX.Element {
   return (
     <>
-      {groupNotes(source.imported.notes, source.minor).map((group) => (
+      {groupNotes(parsedImport.imported.notes, parsedImport.minor).map((group) => (
         <details key={group.kind} className={styles['notes']} open={group.kind === 'unknown'}>
           <summary>
             {group.title} <span>{group.notes.length}</span>
           </summary>
-          <p>{group.lead}</p>
+          <p>{group.explanation}</p>
           <ul>
             {group.notes.map(({ path, message }) => (
               <li key={`${formatPath(path)} ${message}`}>

@@ -20,43 +20,32 @@ import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
 import { Questions } from './Questions.tsx'
 
-/** The view "Open existing", for pasted text, files, folders, Helm output and drafts. */
+// The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
+// shows why the input cannot be read, or asks for the details that it lacks.
+
+/** A longer list of buttons would not be useful. */
+const maxAnswerButtons = 50
+
+/** This many lines stay visible above a line that is scrolled into view. */
+const contextLineCount = 2
+
 export default function OpenExisting(): React.JSX.Element {
-  const heading = useStepTitle('start', messages.title())
-  // `rejection` says why a file could not be read, `failure` why the text could not be parsed, and `found` is
-  // the release in it.
+  // This view is shown in place of the wizard's first step.
+  const headingRef = useStepTitle('start', messages.title())
   const { text, readError, parseFailure, parsedRelease } = useImportState()
   const clusterCount = useClusters(({ fleet }) => fleet.clusters.length)
-  const textArea = useRef<HTMLTextAreaElement>(null)
-  // Text that is being typed is not complete, so it does not open by itself.
-  const isTyping = useRef(false)
+  const textAreaRef = useRef<HTMLTextAreaElement>(null)
+  const hasError = Boolean(readError ?? parseFailure)
   return (
     <div className={styles['page']}>
-      <h1 ref={heading} tabIndex={-1}>
+      <h1 ref={headingRef} tabIndex={-1}>
         {messages.title()}
       </h1>
       <p className={styles['lead']}>
         {messages.lead()} {clusterCount > 0 && <a href="#clusters">{messages.toList(clusterCount)}</a>}
       </p>
       <Panel className={styles['source']}>
-        <textarea
-          ref={textArea}
-          aria-label={messages.text()}
-          aria-invalid={parseFailure ? true : undefined}
-          placeholder={messages.paste()}
-          autoComplete="off"
-          autoCapitalize="off"
-          spellCheck={false}
-          rows={9}
-          value={text}
-          onKeyDown={() => (isTyping.current = true)}
-          onKeyUp={() => (isTyping.current = false)}
-          onPaste={() => (isTyping.current = false)}
-          onChange={({ target }) => {
-            if (isTyping.current) setTypedImportText(target.value)
-            else openImportText(target.value)
-          }}
-        />
+        <ImportTextArea textAreaRef={textAreaRef} text={text} isInvalid={parseFailure !== null} />
         <div className={styles['foot']}>
           <FileChooser title={messages.chooseFiles()} onChoose={openChosenFiles} />
           <FileChooser title={messages.chooseFolder()} onChoose={importFolder} isFolder />
@@ -64,76 +53,129 @@ export default function OpenExisting(): React.JSX.Element {
         </div>
       </Panel>
       <div role="alert">
-        {(readError ?? parseFailure) && (
+        {hasError && (
           <Panel className={styles['found']}>
             <VerdictLine tone="error">{readError ?? parseFailure?.message}</VerdictLine>
             {parseFailure && (
-              <OfferedFix
+              <ParseFailureButtons
                 failure={parseFailure}
-                onShow={() => showLine(textArea.current, parseFailure.line)}
+                onShowLine={() => selectAndRevealLine(textAreaRef.current, parseFailure.line)}
               />
             )}
           </Panel>
         )}
       </div>
-      {parsedRelease ? <Questions found={parsedRelease} /> : <FromCluster />}
+      {parsedRelease ? <Questions parsedImport={parsedRelease} /> : <FromCluster />}
       <Drafts />
     </div>
   )
 }
 
-/** Selects a line, which scrolls it into view. */
-function showLine(textArea: HTMLTextAreaElement | null, line: number): void {
-  if (!textArea) return
-  const lines = textArea.value.split('\n')
-  const start = lines
-    .slice(0, line - 1)
-    .reduce((offset, earlierLine) => offset + earlierLine.length + '\n'.length, 0)
-  textArea.focus()
-  textArea.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0))
-  // Leave two lines visible above the selected one.
-  textArea.scrollTop = ((line - 3) * textArea.scrollHeight) / lines.length
+interface ImportTextAreaProps {
+  readonly textAreaRef: React.Ref<HTMLTextAreaElement>
+  readonly text: string
+  readonly isInvalid: boolean
 }
 
-interface OfferedFixProps {
+/** Pasted or dropped text is opened at once. Typed text is only parsed, because it may be incomplete. */
+function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): React.JSX.Element {
+  // A change counts as typed if a key is down, unless that key is the shortcut for pasting.
+  const isTypingRef = useRef(false)
+  return (
+    <textarea
+      ref={textAreaRef}
+      aria-label={messages.text()}
+      aria-invalid={isInvalid ? true : undefined}
+      placeholder={messages.paste()}
+      autoComplete="off"
+      autoCapitalize="off"
+      spellCheck={false}
+      rows={9}
+      value={text}
+      onKeyDown={() => (isTypingRef.current = true)}
+      onKeyUp={() => (isTypingRef.current = false)}
+      onPaste={() => (isTypingRef.current = false)}
+      onChange={({ target }) => {
+        if (isTypingRef.current) setTypedImportText(target.value)
+        else openImportText(target.value)
+      }}
+    />
+  )
+}
+
+interface ParseFailureButtonsProps {
   readonly failure: ImportFailure
-  readonly onShow: () => void
+  readonly onShowLine: () => void
 }
 
-/** Longer lists are not useful as choices. */
-const maxOptions = 50
-
-/** Links to the line where parsing failed, or offers the choices that resolve an ambiguity. */
-function OfferedFix({ failure, onShow }: OfferedFixProps): React.JSX.Element {
-  if (!('options' in failure))
+/**
+ * Asks which release or distribution is meant, if that is why parsing failed. Otherwise it offers to show the
+ * faulty line, or to diagnose the text as an error message.
+ */
+function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps): React.JSX.Element {
+  if (failure.reason === 'several') {
     return (
-      <>
-        <Button size="small" onClick={onShow}>
-          {messages.showLine(failure.line)}
-        </Button>
-        <Button size="small" onClick={() => diagnoseText(useImportState.getState().text)}>
-          {messages.isError()}
-        </Button>
-      </>
+      <AnswerButtons
+        question={messages.whichOne()}
+        answers={failure.options}
+        onAnswer={(releaseName) => setImportAnswers({ release: releaseName })}
+      />
     )
-  // The options are release names if the text has `several`, or distributions if it is `ambiguous`.
-  const { reason, options } = failure
+  }
+  if (failure.reason === 'ambiguous') {
+    return (
+      <AnswerButtons
+        question={messages.whichDistro()}
+        answers={failure.options}
+        onAnswer={(distro) => setImportAnswers({ distro })}
+      />
+    )
+  }
+  return (
+    <>
+      <Button size="small" onClick={onShowLine}>
+        {messages.showLine(failure.line)}
+      </Button>
+      <Button size="small" onClick={() => diagnoseText(useImportState.getState().text)}>
+        {messages.isError()}
+      </Button>
+    </>
+  )
+}
+
+interface AnswerButtonsProps<Answer> {
+  readonly question: string
+  readonly answers: readonly Answer[]
+  readonly onAnswer: (answer: Answer) => void
+}
+
+function AnswerButtons<Answer extends string>({
+  question,
+  answers,
+  onAnswer,
+}: AnswerButtonsProps<Answer>): React.JSX.Element {
   return (
     <fieldset className={styles['options']}>
-      <legend>{reason === 'several' ? messages.whichOne() : messages.whichDistro()}</legend>
-      {options.slice(0, maxOptions).map((option) => (
-        <Button
-          key={option}
-          size="small"
-          onClick={() => {
-            // `find` returns the same option, but with the type of a distribution.
-            const distro = reason === 'ambiguous' && options.find((candidate) => candidate === option)
-            setImportAnswers(distro ? { distro } : { release: option })
-          }}
-        >
-          {option}
+      <legend>{question}</legend>
+      {answers.slice(0, maxAnswerButtons).map((answer) => (
+        <Button key={answer} size="small" onClick={() => onAnswer(answer)}>
+          {answer}
         </Button>
       ))}
     </fieldset>
   )
+}
+
+/** Line numbers start at 1. */
+function selectAndRevealLine(textArea: HTMLTextAreaElement | null, lineNumber: number): void {
+  if (!textArea) return
+  const lines = textArea.value.split('\n')
+  const lineIndex = lineNumber - 1
+  let startOffset = 0
+  for (const earlierLine of lines.slice(0, lineIndex)) startOffset += earlierLine.length + '\n'.length
+  const endOffset = startOffset + (lines[lineIndex]?.length ?? 0)
+  textArea.focus()
+  textArea.setSelectionRange(startOffset, endOffset)
+  const firstVisibleIndex = lineIndex - contextLineCount
+  textArea.scrollTop = (firstVisibleIndex * textArea.scrollHeight) / lines.length
 }

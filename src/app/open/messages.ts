@@ -26,7 +26,8 @@ export const messages = {
   listAll: () => t`List all your virtual clusters`,
 
   found: (name: string, version: string) => t`${name} runs vCluster ${version}`,
-  read: (title: string, settings: string) => t`${title}, ${settings}`,
+  /** For example: `Flux HelmRelease team-a, 12 settings`. */
+  read: (sourceTitle: string, settingCountText: string) => t`${sourceTitle}, ${settingCountText}`,
   version: () => t`Running version`,
   required: () => t`required`,
   versionHelp: () => t`The CHART column shows the running version:`,

@@ -6,52 +6,60 @@ import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
 import { actionMessages as messages } from './messages.ts'
 
-// The Copy and Download buttons above the output tabs. The visible tab registers its text with
-// `useCopyableText`.
-
-type TextGetter = (() => string) | null
-
-const store = create<{ readonly text: TextGetter; readonly onSave?: (() => void) | undefined }>()(() => ({
-  text: null,
-}))
-
-/**
- * Registers the text of a pane with the Copy and Download buttons, which are rendered before any pane is
- * loaded.
- * @param text returns the text; null disables both buttons
- * @param onSave replaces the default download
- */
-export function useCopyableText(text: TextGetter, onSave?: () => void): void {
-  useEffect(() => {
-    store.setState({ text, onSave })
-    return () => store.setState({ text: null })
-  }, [text, onSave])
-}
+// The Copy and Download buttons above the output tabs. They are rendered before the code of any tab has
+// loaded, so the visible tab registers its text with them later.
 
 interface FileActionsProps {
-  /** Follows the words "Copy" and "Download" for screen readers. */
+  /** Screen readers say this after the words "Copy" and "Download". */
   readonly name: string
+  /** Selects the generated files to download, such as the values file or the manifests. */
   readonly parcel: DeliveryKind
 }
 
-/**
- * The Copy and Download buttons for the visible tab. A download asks first if the file has secrets or errors.
- */
-export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Element {
-  const { text, onSave } = store()
-  const save = (): void =>
-    void import('../export/save.ts').then((module) => module.downloadParcel(parcel), reportLoadFailure)
+interface VisibleTab {
+  /** Both buttons are disabled while this is null. */
+  readonly getText: (() => string) | null
+  /** Replaces the download of the generated files. */
+  readonly customDownload?: (() => void) | undefined
+}
+
+const useVisibleTab = create<VisibleTab>()(() => ({ getText: null }))
+
+export function FileActions(props: FileActionsProps): React.JSX.Element {
+  const { getText, customDownload } = useVisibleTab()
   return (
     <>
-      <CopyButton getText={() => text?.() ?? ''} contentName={name} variant="plain" disabled={!text} />
+      <CopyButton
+        getText={() => getText?.() ?? ''}
+        contentName={props.name}
+        variant="plain"
+        disabled={!getText}
+      />
       <Button
         size="small"
-        aria-label={messages.downloadNamed(name)}
-        disabled={!text}
-        onClick={onSave ?? save}
+        aria-label={messages.downloadNamed(props.name)}
+        disabled={!getText}
+        onClick={customDownload ?? (() => downloadGeneratedFiles(props.parcel))}
       >
         {messages.download()}
       </Button>
     </>
   )
+}
+
+/** Connects the buttons to the calling tab for as long as that tab is mounted. */
+export function useCopyableText(getText: VisibleTab['getText'], customDownload?: () => void): void {
+  useEffect(() => {
+    useVisibleTab.setState({ getText, customDownload })
+    // This disables both buttons, so `customDownload` need not be reset.
+    return () => useVisibleTab.setState({ getText: null })
+  }, [getText, customDownload])
+}
+
+/**
+ * Loads the export code and starts the download. That code asks the user first if the files have secrets or
+ * errors.
+ */
+function downloadGeneratedFiles(kind: DeliveryKind): void {
+  void import('../export/save.ts').then((module) => module.downloadParcel(kind), reportLoadFailure)
 }

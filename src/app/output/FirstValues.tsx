@@ -2,7 +2,7 @@ import { useValuesText } from '../base/state/store.ts'
 import styles from './FirstValues.module.css'
 import { PlainText } from './PlainText.tsx'
 
-/** Plain text shown until the values editor is loaded. */
+/** Shows the values file as plain text until the values editor has loaded. */
 export function FirstValues(): React.JSX.Element {
   return (
     <div className={styles['text']}>

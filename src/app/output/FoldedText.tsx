@@ -5,61 +5,89 @@ import { t } from '../../i18n/index.ts'
 import styles from './FoldedText.module.css'
 import { PlainText, type PlainTextProps } from './PlainText.tsx'
 
+// A read-only text in which long blocks are folded to their first line, as in the editor. A line number
+// counts the lines of the full text, and a row number counts only the visible lines. Both start at 1.
+
 interface FoldedTextProps extends PlainTextProps {
+  /** Matches the start of each block that is folded at first. */
   readonly autoFoldPattern?: RegExp | undefined
 }
 
-/**
- * Read-only text in which the blocks that match `foldedBlocks` are collapsed, as in the editor. A "line" is a
- * position in the full text, and a "row" is one in the displayed text.
- */
 export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): React.JSX.Element {
-  const [openedNames, setOpenedNames] = useState<readonly string[]>([])
+  const [unfoldedBlockNames, setUnfoldedBlockNames] = useState<readonly string[]>([])
   const text = toEditorText(props.text)
-  const blocks = findBlocks(text, autoFoldPattern)
-  const closedBlocks = blocks.filter(({ name }) => !openedNames.includes(name))
-  const lines = text.split('\n')
-  const visibleLineNumbers = lines
-    .map((_, index) => index + 1)
-    // A hidden line maps to the first line of its block, and a visible one to itself.
-    .filter((line) => findVisibleLine(closedBlocks, line) === line)
-  const findRow = (line: number): number =>
-    visibleLineNumbers.indexOf(findVisibleLine(closedBlocks, line)) + 1
-  // A request to scroll to a line is converted to a row only once, because opening a block would otherwise
-  // repeat it.
-  const convertRequest = () => ({
-    asked: props.lineRequest,
-    reveal: props.lineRequest && { ...props.lineRequest, line: findRow(props.lineRequest.line) },
-  })
-  const [{ asked: originalRequest, reveal }, setRequest] = useState(convertRequest)
-  if (originalRequest !== props.lineRequest) setRequest(convertRequest())
-  if (blocks.length === 0) return <PlainText {...props} />
-  const renderToggle = (row: number): React.ReactNode => {
-    const name = blocks.find(({ line }) => line === visibleLineNumbers[row - 1])?.name
-    if (name === undefined) return null
-    const isOpen = openedNames.includes(name)
+  const foldableBlocks = findBlocks(text, autoFoldPattern)
+  const foldedBlocks = foldableBlocks.filter(({ name }) => !unfoldedBlockNames.includes(name))
+  const { visibleText, visibleLineNumbers, toRowNumber } = foldText(text, foldedBlocks)
+  const rowRequest = useRowRequest(props.lineRequest, toRowNumber)
+  if (foldableBlocks.length === 0) return <PlainText {...props} />
+
+  function toggleBlock(blockName: string): void {
+    const otherNames = unfoldedBlockNames.filter((name) => name !== blockName)
+    setUnfoldedBlockNames(unfoldedBlockNames.includes(blockName) ? otherNames : [...otherNames, blockName])
+  }
+
+  /** Only the first row of a block has a button. */
+  function renderFoldButton(rowNumber: number): React.ReactNode {
+    const lineNumber = visibleLineNumbers[rowNumber - 1]
+    const block = foldableBlocks.find(({ line }) => line === lineNumber)
+    if (!block) return null
     return (
       <button
         type="button"
         className={styles['unfold']}
         aria-label={t`Show the folded lines`}
-        aria-expanded={isOpen}
-        onClick={() =>
-          setOpenedNames(isOpen ? openedNames.filter((other) => other !== name) : [...openedNames, name])
-        }
+        aria-expanded={unfoldedBlockNames.includes(block.name)}
+        onClick={() => toggleBlock(block.name)}
       />
     )
   }
+
+  // `PlainText` gets only the visible text, so every line number for it becomes a row number.
   return (
     <PlainText
       label={props.label}
-      text={visibleLineNumbers.map((line) => lines[line - 1]).join('\n')}
+      text={visibleText}
       lineNumbers={visibleLineNumbers}
-      highlightedLines={props.highlightedLines?.map(findRow)}
-      linesAboveRemovals={props.linesAboveRemovals?.map(findRow) ?? []}
-      markers={props.markers?.map((marker) => ({ ...marker, startLine: findRow(marker.startLine) }))}
-      lineRequest={reveal}
-      renderEnd={renderToggle}
+      highlightedLines={props.highlightedLines?.map(toRowNumber)}
+      linesAboveRemovals={props.linesAboveRemovals?.map(toRowNumber) ?? []}
+      markers={props.markers?.map((marker) => ({ ...marker, startLine: toRowNumber(marker.startLine) }))}
+      lineRequest={rowRequest}
+      renderLineSuffix={renderFoldButton}
     />
   )
+}
+
+/**
+ * Leaves out all but the first line of each folded block. `toRowNumber` maps a line that is left out to the
+ * row of its block.
+ */
+function foldText(text: string, foldedBlocks: ReturnType<typeof findBlocks>) {
+  const lines = text.split('\n')
+  const allLineNumbers = lines.map((_, index) => index + 1)
+  const isVisible = (lineNumber: number): boolean => findVisibleLine(foldedBlocks, lineNumber) === lineNumber
+  const visibleLineNumbers = allLineNumbers.filter(isVisible)
+  const visibleText = visibleLineNumbers.map((lineNumber) => lines[lineNumber - 1]).join('\n')
+  const toRowNumber = (lineNumber: number): number =>
+    visibleLineNumbers.indexOf(findVisibleLine(foldedBlocks, lineNumber)) + 1
+  return { visibleText, visibleLineNumbers, toRowNumber }
+}
+
+/**
+ * Converts a request to scroll to a line into a request to scroll to its row. Each new request object makes
+ * the text scroll. So the result is kept until `lineRequest` changes, or unfolding a block would scroll the
+ * text again.
+ */
+function useRowRequest(
+  lineRequest: PlainTextProps['lineRequest'],
+  toRowNumber: (lineNumber: number) => number,
+): PlainTextProps['lineRequest'] {
+  function convertRequest() {
+    const rowRequest = lineRequest ? { ...lineRequest, line: toRowNumber(lineRequest.line) } : null
+    return { lineRequest, rowRequest }
+  }
+  const [lastConversion, setLastConversion] = useState(convertRequest)
+  // If state is set during rendering, React renders again at once, before anything is shown.
+  if (lastConversion.lineRequest !== lineRequest) setLastConversion(convertRequest())
+  return lastConversion.rowRequest
 }

@@ -4,131 +4,162 @@ import { splitCodeLine } from '../../ui/code-line.ts'
 import { buildHangingIndentStyle } from '../../ui/hanging-indent.ts'
 import styles from './PlainText.module.css'
 
-/**
- * `barredLines` get a bar in the margin, and `gapLines` a mark below them where lines were removed.
- * `lineNumbers` replaces the usual numbers. `onCursor` gets the selected line, and whether it was clicked.
- */
+// A read-only substitute for the code editor, with the same decorations. It is shown until the editor has
+// loaded, and on screens that are too narrow for the editor. Line numbers start at 1.
+
 export interface PlainTextProps extends Pick<
   CodePaneProps,
   'marginBarLines' | 'linesAboveRemovals' | 'lineNumbers' | 'onCursorMove'
 > {
   readonly label: string
   readonly text: string
+  /** The errors and warnings whose first lines are underlined. */
   readonly markers?: readonly EditorMarker[] | undefined
+  /** There is no real cursor, so the arrow keys move from the first of these lines. */
   readonly highlightedLines?: readonly number[] | undefined
+  /** Each new object scrolls its line into view. */
   readonly lineRequest?: LineRequest | null | undefined
-  /** Shown at the end of a line. */
-  readonly renderEnd?: (line: number) => React.ReactNode
+  readonly renderLineSuffix?: (lineNumber: number) => React.ReactNode
 }
 
-/**
- * A read-only substitute for the editor. It is shown until the editor has loaded, and on screens too narrow
- * for it.
- */
+type UnderlineSeverity = 'error' | 'warning'
+
+interface LineProps {
+  readonly lineNumber: number
+  readonly text: string
+  readonly isHighlighted: boolean
+  readonly hasMarginBar: boolean
+  readonly hasRemovalBelow: boolean | undefined
+  readonly suffix: React.ReactNode
+  /** If defined, this is shown in the margin instead of the line number. */
+  readonly marginLabel: number | string | undefined
+  readonly severity: UnderlineSeverity | undefined
+}
+
+const lineBreakPattern = /\r?\n/
+const finalLineBreakPattern = /\r?\n$/
+
+const lineStepsByKey: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 }
+
+/** A line that is scrolled to the top keeps this many lines above it. */
+const scrollMarginLines = 2
+
 export function PlainText(props: PlainTextProps): React.JSX.Element {
-  const { label, text, markers, highlightedLines, marginBarLines, lineNumbers, lineRequest, onCursorMove } =
-    props
-  const frame = useRef<HTMLElement>(null)
+  const { label, text, lineNumbers: customLineNumbers, lineRequest } = props
+  const frameRef = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (frame.current && lineRequest) scrollToLine(frame.current, lineRequest)
+    if (frameRef.current && lineRequest) scrollToLine(frameRef.current, lineRequest)
   }, [lineRequest])
-  const marked = new Set(highlightedLines)
-  const barred = new Set(marginBarLines)
-  // If a line has both a warning and an error, the error wins.
-  const severityByLine = new Map<number, 'error' | 'warning'>()
-  for (const { severity, startLine } of markers ?? []) {
-    if (severity === 'error') severityByLine.set(startLine, severity)
-    if (severity === 'warning' && !severityByLine.has(startLine)) severityByLine.set(startLine, severity)
+  const highlightedLines = new Set(props.highlightedLines)
+  const marginBarLines = new Set(props.marginBarLines)
+  const severitiesByLine = findSeveritiesByLine(props.markers ?? [])
+  const lineTexts = text.replace(finalLineBreakPattern, '').split(lineBreakPattern)
+  const cursorHandlers = createCursorHandlers(props, lineTexts.length)
+
+  function renderLine(lineText: string, index: number): React.JSX.Element {
+    const lineNumber = index + 1
+    // With custom numbers, a line that has none gets an empty margin.
+    const marginLabel = customLineNumbers ? (customLineNumbers[index] ?? '') : undefined
+    return (
+      <Line
+        key={lineNumber}
+        lineNumber={lineNumber}
+        text={lineText}
+        marginLabel={marginLabel}
+        hasMarginBar={marginBarLines.has(lineNumber)}
+        isHighlighted={highlightedLines.has(lineNumber)}
+        hasRemovalBelow={props.linesAboveRemovals?.includes(lineNumber)}
+        suffix={props.renderLineSuffix?.(lineNumber)}
+        severity={severitiesByLine.get(lineNumber)}
+      />
+    )
   }
-  const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
-  const cursorHandlers = onCursorMove && {
-    onClick({ target }: React.MouseEvent) {
-      const line = (target as Element).closest<HTMLElement>('[data-line]')?.dataset['line']
-      const isClick = true
-      if (line) onCursorMove(Number(line), isClick)
-    },
-    onKeyDown(event: React.KeyboardEvent<HTMLElement>) {
-      let step = 0
-      if (event.key === 'ArrowDown') step = 1
-      if (event.key === 'ArrowUp') step = -1
-      const line = (highlightedLines?.[0] ?? 0) + step
-      if (step === 0 || line < 1 || line > lines.length) return
-      event.preventDefault()
-      const isClick = false
-      onCursorMove(line, isClick)
-      scrollToLine(event.currentTarget, { line })
-    },
-  }
+
   return (
     // Scrollable text must be focusable with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section ref={frame} className={styles['frame']} aria-label={label} tabIndex={0} {...cursorHandlers}>
+    <section ref={frameRef} className={styles['frame']} aria-label={label} tabIndex={0} {...cursorHandlers}>
       <pre className={styles['text']} data-testid="plain-text">
-        {lines.map((line, index) => (
-          <Line
-            // Lines have no other identity than their position.
-            // oxlint-disable-next-line react/no-array-index-key
-            key={index}
-            number={index + 1}
-            text={line}
-            shownNumber={lineNumbers && (lineNumbers[index] ?? '')}
-            isBarred={barred.has(index + 1)}
-            isMarked={marked.has(index + 1)}
-            hasGap={props.linesAboveRemovals?.includes(index + 1)}
-            end={props.renderEnd?.(index + 1)}
-            severity={severityByLine.get(index + 1)}
-          />
-        ))}
+        {lineTexts.map(renderLine)}
       </pre>
     </section>
   )
 }
 
-/**
- * Scrolls only the frame: `scrollIntoView` would also move the page, and the start of the keyboard's tab
- * order.
- */
-function scrollToLine(frame: HTMLElement, { line, scrollOnlyAlignment }: LineRequest): void {
-  const row = frame.querySelector<HTMLElement>(`[data-line="${line}"]`)
-  if (!row) return
-  const margin = 2 * row.offsetHeight
-  // Unless it is wanted at the top, the line is centred only if it is near an edge or outside the frame.
-  const top = row.offsetTop - frame.scrollTop
-  if (scrollOnlyAlignment === 'top') frame.scrollTop = row.offsetTop - margin
-  else if (top < margin || top > frame.clientHeight - 2 * margin)
-    frame.scrollTop = row.offsetTop - frame.clientHeight / 2
+/** If a line has both a warning and an error, the error wins. */
+function findSeveritiesByLine(markers: readonly EditorMarker[]): ReadonlyMap<number, UnderlineSeverity> {
+  const severitiesByLine = new Map<number, UnderlineSeverity>()
+  for (const { severity, startLine } of markers) {
+    if (severity === 'error') severitiesByLine.set(startLine, severity)
+    if (severity === 'warning' && !severitiesByLine.has(startLine)) severitiesByLine.set(startLine, severity)
+  }
+  return severitiesByLine
 }
 
-interface LineProps {
-  readonly number: number
-  readonly text: string
-  readonly isMarked: boolean
-  readonly isBarred: boolean
-  readonly hasGap: boolean | undefined
-  readonly end: React.ReactNode
-  readonly shownNumber: number | '' | undefined
-  readonly severity: 'error' | 'warning' | undefined
+/** Imitates a cursor: a click or an arrow key reports a line to `onCursorMove`. */
+function createCursorHandlers(
+  { onCursorMove, highlightedLines }: PlainTextProps,
+  lineCount: number,
+): React.DOMAttributes<HTMLElement> {
+  if (!onCursorMove) return {}
+  return {
+    onClick({ target }) {
+      const lineAttribute = (target as Element).closest<HTMLElement>('[data-line]')?.dataset['line']
+      const isClick = true
+      if (lineAttribute) onCursorMove(Number(lineAttribute), isClick)
+    },
+    onKeyDown(event) {
+      const lineStep = lineStepsByKey[event.key]
+      if (lineStep === undefined) return
+      const currentLineNumber = highlightedLines?.[0] ?? 0
+      const nextLineNumber = currentLineNumber + lineStep
+      if (nextLineNumber < 1 || nextLineNumber > lineCount) return
+      event.preventDefault()
+      const isClick = false
+      onCursorMove(nextLineNumber, isClick)
+      scrollToLine(event.currentTarget, { line: nextLineNumber })
+    },
+  }
+}
+
+/**
+ * Scrolls only the frame. `scrollIntoView` would also scroll the page, and change which element the Tab key
+ * focuses next.
+ */
+function scrollToLine(frame: HTMLElement, request: LineRequest): void {
+  const lineElement = frame.querySelector<HTMLElement>(`[data-line="${request.line}"]`)
+  if (!lineElement) return
+  const marginPx = scrollMarginLines * lineElement.offsetHeight
+  if (request.scrollOnlyAlignment === 'top') {
+    frame.scrollTop = lineElement.offsetTop - marginPx
+    return
+  }
+  // Centre the line, unless it is already well inside the frame.
+  const distanceFromTopPx = lineElement.offsetTop - frame.scrollTop
+  const isTooHigh = distanceFromTopPx < marginPx
+  const isTooLow = distanceFromTopPx > frame.clientHeight - 2 * marginPx
+  if (isTooHigh || isTooLow) frame.scrollTop = lineElement.offsetTop - frame.clientHeight / 2
 }
 
 const Line = memo(function Line(props: LineProps): React.JSX.Element {
-  const { number, shownNumber, text, isMarked, isBarred, hasGap, end, severity } = props
-  const { indent, key, rest, isComment } = splitCodeLine(text)
+  const { indent, key, rest, isComment } = splitCodeLine(props.text)
+  // React omits an attribute that is undefined, but would write `false` as text.
   return (
     <span
       className={styles['line']}
-      data-line={number}
-      data-number={shownNumber}
-      data-barred={isBarred || undefined}
-      data-marked={isMarked || undefined}
-      data-gap={hasGap || undefined}
-      style={buildHangingIndentStyle(text)}
+      data-line={props.lineNumber}
+      data-number={props.marginLabel}
+      data-barred={props.hasMarginBar || undefined}
+      data-marked={props.isHighlighted || undefined}
+      data-gap={props.hasRemovalBelow || undefined}
+      style={buildHangingIndentStyle(props.text)}
     >
       {indent}
-      <span className={isComment ? styles['comment'] : undefined} data-severity={severity}>
+      <span className={isComment ? styles['comment'] : undefined} data-severity={props.severity}>
         {key && <span className={styles['key']}>{key}</span>}
         {rest}
       </span>
-      {end}
+      {props.suffix}
       {'\n'}
     </span>
   )

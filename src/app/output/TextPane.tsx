@@ -14,19 +14,100 @@ import styles from './TextPane.module.css'
 // Shows a file in the output pane. It appears as plain text at once, and is replaced by the code editor once
 // that has loaded. Phones never load the editor.
 
-interface PlainEditorProps {
+interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'draftMarkers' | 'languageService'> {
+  /** Replaces the basic code editor, for example by one with completion. Pass a lazily loaded component. */
+  readonly editor?: React.ComponentType<CodePaneProps>
+}
+
+interface TextAreaProps {
   readonly label: string
   readonly text: string
   readonly onEdit: (text: string) => void
 }
 
-/** Text field for screens too narrow for the editor. Tab leaves it. */
-function PlainEditor({ label, text, onEdit }: PlainEditorProps): React.JSX.Element {
-  const area = useRef<HTMLTextAreaElement>(null)
-  useEffect(() => area.current?.focus(), [])
+const BasicCodeEditor = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
+
+/** The rules may fail to load, so the editor waits no longer than this for them. */
+const maxRulesWaitMs = 5000
+const maxIdleWaitMs = 2000
+/** A browser that has no idle callbacks waits this long instead. */
+const idleFallbackMs = 200
+
+export function TextPane({
+  editor: CodeEditor = BasicCodeEditor,
+  ...paneProps
+}: TextPaneProps): React.JSX.Element {
+  const shouldLoadEditor = useShouldLoadEditor()
+  const theme = useShownTheme()
+  const { label, text, editCallbacks } = paneProps
+  const readOnlyView = <FoldedText {...paneProps} />
+  // This view is for phones, and for an editor that has failed to load. Without `editCallbacks`, the file is
+  // read-only.
+  const viewWithoutEditor = editCallbacks ? (
+    <EditOnDemand label={label} text={text} onEdit={editCallbacks.onEdit}>
+      {readOnlyView}
+    </EditOnDemand>
+  ) : (
+    readOnlyView
+  )
+  const initialView = isNarrowScreen() ? viewWithoutEditor : readOnlyView
+  if (!shouldLoadEditor) return <div className={styles['pane']}>{initialView}</div>
+  return (
+    <div className={styles['pane']}>
+      <LazyPart shouldHideInlineError loadingFallback={initialView} errorFallback={viewWithoutEditor}>
+        <CodeEditor {...paneProps} theme={theme} />
+      </LazyPart>
+    </div>
+  )
+}
+
+/**
+ * Becomes true when the rules have loaded and the browser is idle, because loading the editor earlier would
+ * delay the findings. Both waits have a time limit. On a narrow screen, it stays false.
+ */
+function useShouldLoadEditor(): boolean {
+  const [shouldLoad, setShouldLoad] = useState(false)
+  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  useEffect(() => {
+    if (isNarrowScreen()) return undefined
+    const loadWhenIdle = (): void => runWhenIdle(() => setShouldLoad(true))
+    const timer = setTimeout(loadWhenIdle, areRulesLoaded ? 0 : maxRulesWaitMs)
+    return () => clearTimeout(timer)
+  }, [areRulesLoaded])
+  return shouldLoad
+}
+
+function runWhenIdle(callback: () => void): void {
+  const hasIdleCallbacks = typeof window.requestIdleCallback === 'function'
+  if (hasIdleCallbacks) window.requestIdleCallback(callback, { timeout: maxIdleWaitMs })
+  else setTimeout(callback, idleFallbackMs)
+}
+
+/** Shows its read-only children with an Edit button, which replaces them by a text area. */
+function EditOnDemand({
+  children,
+  ...textAreaProps
+}: React.PropsWithChildren<TextAreaProps>): React.JSX.Element {
+  const [isEditing, setEditing] = useState(false)
+  return (
+    <div className={styles['rows']}>
+      <div className={styles['pane']}>{isEditing ? <FocusedTextArea {...textAreaProps} /> : children}</div>
+      <div className={styles['switch']}>
+        <Button onClick={() => setEditing(!isEditing)}>
+          {isEditing ? messages.done() : messages.edit()}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+/** A text area that takes the focus when it appears. Unlike in the code editor, the Tab key leaves it. */
+function FocusedTextArea({ label, text, onEdit }: TextAreaProps): React.JSX.Element {
+  const textAreaRef = useRef<HTMLTextAreaElement>(null)
+  useEffect(() => textAreaRef.current?.focus(), [])
   return (
     <textarea
-      ref={area}
+      ref={textAreaRef}
       className={styles['text']}
       aria-label={label}
       value={text}
@@ -37,87 +118,5 @@ function PlainEditor({ label, text, onEdit }: PlainEditorProps): React.JSX.Eleme
       onChange={(event) => onEdit(event.target.value)}
       onKeyDown={keepIndentation}
     />
-  )
-}
-
-interface EditOnDemandProps extends PlainEditorProps {
-  readonly children: React.ReactNode
-}
-
-/** On phones and without the editor, text is read-only until the user opens a text field to edit it. */
-function EditOnDemand({ children, ...editor }: EditOnDemandProps): React.JSX.Element {
-  const [isEditing, setEditing] = useState(false)
-  return (
-    <div className={styles['rows']}>
-      <div className={styles['pane']}>{isEditing ? <PlainEditor {...editor} /> : children}</div>
-      <div className={styles['switch']}>
-        <Button onClick={() => setEditing(!isEditing)}>
-          {isEditing ? messages.done() : messages.edit()}
-        </Button>
-      </div>
-    </div>
-  )
-}
-
-interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'draftMarkers' | 'languageService'> {
-  /** Editor with language support. Pass a lazily loaded component. */
-  readonly editor?: React.ComponentType<CodePaneProps>
-}
-
-const CodePane = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
-
-/** How long the editor waits for rules and templates, which may fail to load, in milliseconds. */
-const maxWaitMs = 5000
-
-/** The longest wait for the browser to become idle. */
-const idleTimeoutMs = 2000
-/** The delay in browsers that have no idle callbacks. */
-const idleFallbackMs = 200
-
-/**
- * True once findings are shown and the page is idle, if the screen is wide enough for the editor. Loading it
- * earlier would delay them.
- */
-function useShouldLoadEditor(): boolean {
-  const [shouldLoad, setShouldLoad] = useState(false)
-  const ready = useWizard((state) => state.areRulesLoaded)
-  useEffect(() => {
-    if (isNarrowScreen()) return undefined
-    const whenIdle =
-      window.requestIdleCallback ?? ((callback: () => void) => setTimeout(callback, idleFallbackMs))
-    const timer = setTimeout(
-      () => whenIdle(() => setShouldLoad(true), { timeout: idleTimeoutMs }),
-      ready ? 0 : maxWaitMs,
-    )
-    return () => clearTimeout(timer)
-  }, [ready])
-  return shouldLoad
-}
-
-export function TextPane(props: TextPaneProps): React.JSX.Element {
-  const shouldLoad = useShouldLoadEditor()
-  const theme = useShownTheme()
-  const { editor: Editor = CodePane, ...paneProps } = props
-  // `writing` has the handlers for edits; without it, the text is read-only.
-  const { label, text, editCallbacks } = paneProps
-  const readOnly = <FoldedText {...paneProps} />
-  const editable = editCallbacks ? (
-    <EditOnDemand label={label} text={text} onEdit={editCallbacks.onEdit}>
-      {readOnly}
-    </EditOnDemand>
-  ) : (
-    readOnly
-  )
-  const placeholder = isNarrowScreen() ? editable : readOnly
-  return (
-    <div className={styles['pane']}>
-      {shouldLoad ? (
-        <LazyPart shouldHideInlineError loadingFallback={placeholder} errorFallback={editable}>
-          <Editor {...paneProps} theme={theme} />
-        </LazyPart>
-      ) : (
-        placeholder
-      )}
-    </div>
   )
 }

@@ -1,17 +1,23 @@
-import { useMemo } from 'react'
+import { useCallback } from 'react'
 import { useDelivery } from '../export/delivery.ts'
 import styles from './ValuesPane.module.css'
 import { useCopyableText } from './FileActions.tsx'
 import { TextPane } from './TextPane.tsx'
 
-/** The output tab that shows the generated file for Argo CD, Flux or Terraform, read-only. */
+/**
+ * The output tab that shows, read-only, the main file that is generated for an installer such as Argo CD,
+ * Flux or Terraform. If there is no file, it says why.
+ */
 export default function ToolPane(): React.JSX.Element {
-  const delivery = useDelivery('tool')
-  const [file] = delivery.files
-  const text = file?.text
-  useCopyableText(useMemo(() => (text === undefined ? null : () => text), [text]))
-  if (!file) return <p className={styles['note']}>{delivery.problem}</p>
-  return (
-    <TextPane label={file.name} text={file.text} syntax={file.language === 'yaml' ? 'yaml' : 'plaintext'} />
-  )
+  const installerOutput = useDelivery('tool')
+  const [mainFile] = installerOutput.files
+
+  // Give the text to the Copy and Download buttons above the tab. Null disables them.
+  const fileText = mainFile?.text ?? ''
+  const getFileText = useCallback(() => fileText, [fileText])
+  useCopyableText(mainFile ? getFileText : null)
+
+  if (!mainFile) return <p className={styles['note']}>{installerOutput.problem}</p>
+  const syntax = mainFile.language === 'yaml' ? 'yaml' : 'plaintext'
+  return <TextPane label={mainFile.name} text={mainFile.text} syntax={syntax} />
 }

@@ -1,4 +1,4 @@
-import { lazy, useMemo } from 'react'
+import { lazy, useCallback, useMemo } from 'react'
 import { nestValuesText, namePlaceholder } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { toEditorText } from '../../editor/text.ts'
@@ -17,133 +17,143 @@ import styles from './ValuesPane.module.css'
 import { listFleetNames, useShownMemberState, useShownMemberName } from '../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
 
-// The output tab "values.yaml". It shows the values file in an editor, which scrolls to the field that is in
-// use in the form.
+// The output tab "values.yaml". It shows the values file in an editor, which scrolls to the field that the
+// user is working on in the form. In a fleet, several virtual clusters (its members) share that file, and the
+// tab can also show the merged values of one member.
+
+interface FooterProps {
+  /** The path of the highlighted setting, or an empty string. */
+  readonly pathLabel: string
+  /** Says whether the last action removed all of that setting, or a part of it. */
+  readonly removalExtent: 'all' | 'part' | null
+}
 
 const ValuesEditor = lazy(() => loadEditor(() => import('../language/ValuesEditor.tsx')))
 
-/** Applies pending input first, so that undo includes it. */
-const withFlushedText = (action: () => void) => (): void => {
-  flushEditorText()
-  action()
+/** Undo and redo first write pending keystrokes to the config, so that the history includes them. */
+const editCallbacks = {
+  onEdit: (text: string): void => {
+    announceTyping()
+    editValues(text)
+  },
+  onUndo: (): void => {
+    flushEditorText()
+    undo()
+  },
+  onRedo: (): void => {
+    flushEditorText()
+    redo()
+  },
 }
 
-function typeValues(text: string): void {
-  announceTyping()
-  editValues(text)
-}
+/** Renders each `<key>` tag in a message as a keyboard key. */
+const keyTagRenderers = { key: (keyName: string) => <Kbd>{keyName}</Kbd> }
 
-const writing = { onEdit: typeValues, onUndo: withFlushedText(undo), onRedo: withFlushedText(redo) }
-
-/** The findings to underline on phones. The editor finds its own, together with the problems of the text. */
-function usePhoneMarkers(text: string): readonly FindingMarker[] {
-  const isPhone = useIsNarrowScreen()
-  const findings = useWizard(({ config, view }) =>
-    isPhone && config.invalidText === null ? view.findings : null,
-  )
-  return useMemo(
-    () =>
-      findings
-        ? findMarkers(
-            toEditorText(text),
-            findings.filter(({ severity }) => severity !== 'info'),
-          ).map(({ marker }) => marker)
-        : [],
-    [text, findings],
-  )
-}
-
-/**
- * The text as a complete file. A user's chart (`catalog.own`) that wraps vCluster nests its values below a
- * key (`below`).
- */
-const buildWholeFile = (): string =>
-  nestValuesText(getEditorText(), getWizardState().catalog.userChart?.valuesPrefix ?? [])
-
-/** Shows below which key a wrapping chart expects these values. */
-function NestingNote(): React.JSX.Element | null {
-  const packageInfo = useWizard((state) => state.catalog.userChart)
-  if (!packageInfo || packageInfo.valuesPrefix.length === 0) return null
+export default function ValuesPane(): React.JSX.Element {
+  const isFleet = useWizard(({ config }) => listFleetNames(config).length > 0)
+  // The name is empty, and the shared values are shown, until the user selects a member.
+  const isMemberSelected = useShownMemberName('shared-values') !== ''
   return (
-    <p className={styles['note']}>{messages.below(packageInfo.valuesPrefix.join('.'), packageInfo.name)}</p>
-  )
-}
-
-const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
-
-interface FootProps {
-  readonly caption: string
-  /** Whether the last action removed the setting in the caption, or a part of it. */
-  readonly removed: 'all' | 'part' | null
-}
-
-/** The path of the marked lines or of the field in use, or how to leave the editor while it has the focus. */
-function Foot({ caption, removed }: FootProps): React.JSX.Element {
-  return (
-    <p className={styles['foot']}>
-      {removed && (
-        <span className={styles['removed']}>
-          {removed === 'all' ? messages.removed() : messages.removedFrom()}
-        </span>
+    <div className={styles['body']}>
+      {isMemberSelected ? <FleetMemberValues /> : <EditableValues />}
+      {isFleet && (
+        <p className={styles['clusters']}>
+          <ClusterChoice until="shared-values" />
+          {isMemberSelected ? messages.merged() : messages.placeholder(namePlaceholder)}
+        </p>
       )}
-      <code className={styles['path']} data-testid="marked-path">
-        <bdi>{caption}</bdi>
-      </code>
-      <span className={styles['hint']}>
-        <RichText text={messages.leaveEditor()} marks={marks} />
-      </span>
-    </p>
+    </div>
   )
 }
 
-/** Shows and edits the values file, and follows the field in use. */
-function EditedValues(): React.JSX.Element {
+/** Shows the merged values of the selected member, read-only. */
+function FleetMemberValues(): React.JSX.Element {
+  const text = useShownMemberState('shared-values', selectValuesText)
+  const getText = useCallback(() => text, [text])
+  useCopyableText(getText)
+  return <TextPane label="values.yaml" text={text} />
+}
+
+function EditableValues(): React.JSX.Element {
   const text = useValuesText()
-  // Until the page is ready, the text of a link has not been computed, so it cannot be copied.
-  const ready = useWizard((state) => state.areRulesLoaded)
-  const { caption, removed, ...highlight } = useEditorHighlight()
-  const markers = usePhoneMarkers(text)
-  useCopyableText(ready ? buildWholeFile : null)
+  // For a config from a share link, the text is computed only when the rules have loaded. It cannot be copied
+  // earlier.
+  const isTextComputed = useWizard((state) => state.areRulesLoaded)
+  const { pathLabel, removalExtent, ...highlightProps } = useEditorHighlight()
+  const findingMarkers = useFindingMarkersOnPhone(text)
+  useCopyableText(isTextComputed ? buildCompleteFileText : null)
   return (
     <div className={styles['body']}>
       <div className={styles['editor']} data-values-editor>
         <TextPane
           label="values.yaml"
           text={text}
-          {...highlight}
+          {...highlightProps}
           autoFoldPattern={generatedManifestPattern}
-          markers={markers}
-          editCallbacks={writing}
+          markers={findingMarkers}
+          editCallbacks={editCallbacks}
           editor={ValuesEditor}
         />
       </div>
-      {ready && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
-      <NestingNote />
-      <Foot caption={caption} removed={removed} />
+      {isTextComputed && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
+      <WrapperChartHint />
+      <Footer pathLabel={pathLabel} removalExtent={removalExtent} />
     </div>
   )
 }
 
-/** Shows the merged values of one of several virtual clusters, read-only. */
-function MemberValues(): React.JSX.Element {
-  const text = useShownMemberState('shared-values', selectValuesText)
-  useCopyableText(useMemo(() => () => text, [text]))
-  return <TextPane label="values.yaml" text={text} />
+/**
+ * Phones show plain text instead of the code editor, so this hook finds the errors and warnings to underline
+ * in it. On wider screens it returns nothing, because the code editor does that itself.
+ */
+function useFindingMarkersOnPhone(text: string): readonly FindingMarker[] {
+  const isPhone = useIsNarrowScreen()
+  const findings = useWizard(({ config, view }) => {
+    const isTextParsable = config.invalidText === null
+    return isPhone && isTextParsable ? view.findings : null
+  })
+  return useMemo(() => {
+    if (!findings) return []
+    const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
+    return findMarkers(toEditorText(text), errorsAndWarnings).map(({ marker }) => marker)
+  }, [text, findings])
 }
 
-/** The values that the user edits, or those of one of several virtual clusters. */
-export default function ValuesPane(): React.JSX.Element {
-  const hasSeveral = useWizard(({ config }) => listFleetNames(config).length > 0)
-  const isMember = useShownMemberName('shared-values') !== ''
+/**
+ * Returns the editor's text. If the user's own chart wraps vCluster, the text is nested under the key that
+ * this chart expects.
+ */
+function buildCompleteFileText(): string {
+  const valuesPrefix = getWizardState().catalog.userChart?.valuesPrefix ?? []
+  return nestValuesText(getEditorText(), valuesPrefix)
+}
+
+/** Says under which key the user's own chart expects these values, if it wraps vCluster. */
+function WrapperChartHint(): React.JSX.Element | null {
+  const userChart = useWizard((state) => state.catalog.userChart)
+  if (!userChart || userChart.valuesPrefix.length === 0) return null
+  const wrapperKey = userChart.valuesPrefix.join('.')
+  return <p className={styles['note']}>{messages.below(wrapperKey, userChart.name)}</p>
+}
+
+/**
+ * Shows the path of the highlighted setting. While the editor has the focus, it shows how to leave the editor
+ * instead.
+ */
+function Footer({ pathLabel, removalExtent }: FooterProps): React.JSX.Element {
   return (
-    <div className={styles['body']}>
-      {isMember ? <MemberValues /> : <EditedValues />}
-      {hasSeveral && (
-        <p className={styles['clusters']}>
-          <ClusterChoice until="shared-values" />
-          {isMember ? messages.merged() : messages.placeholder(namePlaceholder)}
-        </p>
+    <p className={styles['foot']}>
+      {removalExtent && (
+        <span className={styles['removed']}>
+          {removalExtent === 'all' ? messages.removed() : messages.removedFrom()}
+        </span>
       )}
-    </div>
+      <code className={styles['path']} data-testid="marked-path">
+        <bdi>{pathLabel}</bdi>
+      </code>
+      <span className={styles['hint']}>
+        <RichText text={messages.leaveEditor()} marks={keyTagRenderers} />
+      </span>
+    </p>
   )
 }

@@ -8,9 +8,9 @@ const isBelow =
 
 /** The main change as `2-4 a.b`, or `below 2 a.b` if it was removed. */
 function describeMain(before: string, after: string, ...preferences: readonly PathTest[]): string | null {
-  const { main } = compareFiles(before, after, preferences)
+  const { mainChange: main } = compareFiles(before, after, preferences)
   if (!main) return null
-  const lines = main.isRemoved ? `below ${main.line}` : `${main.line}-${main.lastLine}`
+  const lines = main.isRemoved ? `below ${main.firstLine}` : `${main.firstLine}-${main.lastLine}`
   return `${lines} ${main.path.join('.')}`.trim()
 }
 
@@ -27,7 +27,7 @@ test.each<[string, string, string, number[], number[], string | null]>([
   ['a repaired text', 'a: 1\nb: [\n', 'a: 1\nb: []\n', [2], [], '2-2 b'],
   ['another file', 'a: 1\n', '- 1\n'.repeat(1100), [], [], null],
 ])('%s', (_, before, after, lines, gaps, main) => {
-  expect(compareFiles(before, after, [])).toMatchObject({ lines, gaps })
+  expect(compareFiles(before, after, [])).toMatchObject({ changedLines: lines, linesAboveRemovals: gaps })
   expect(describeMain(before, after)).toBe(main)
 })
 

@@ -1,169 +1,230 @@
 import { diffArrays } from 'diff'
 import { findLinePaths, isPathPrefix, type Path } from '../../core/index.ts'
 
-// Compares the values file before and after an action, so that the editor can mark the changed lines and
-// scroll to the most relevant change.
+// Compares the values file before and after an action, so that the editor can highlight the changed lines and
+// scroll to the most relevant change. Line numbers start at 1, and refer to the new text unless stated
+// otherwise.
 
-/** The part of a change that the editor scrolls to. */
+export interface ValuesDifference {
+  /** The lines that were added or modified. */
+  readonly changedLines: readonly number[]
+  /** The lines below which settings were removed. */
+  readonly linesAboveRemovals: readonly number[]
+  /** This is null if the texts are equal, or have too little in common. */
+  readonly mainChange: MainChange | null
+}
+
+/** The change to which the editor scrolls. */
 interface MainChange {
-  readonly line: number
+  readonly firstLine: number
   readonly lastLine: number
-  /** Empty if only comments have changed. */
+  /** The path is empty if only comments have changed. */
   readonly path: Path
-  /** Whether the lines with that path were removed. They were below `line`. */
+  /** If this is true, the setting was removed from below `firstLine`. */
   readonly isRemoved: boolean
 }
 
-/** The changes that an action made to a values file. Lines start at 1. */
-export interface ValuesDifference {
-  /** The lines that were added or changed. */
-  readonly lines: readonly number[]
-  /** The lines below which settings were removed. */
-  readonly gaps: readonly number[]
-  /** Null if the texts are equal, or have too little in common. */
-  readonly main: MainChange | null
-}
+export type PathTest = (path: Path) => boolean
 
+/** A line of the old or the new text, with the path of the setting to which it belongs. */
 interface Line {
   readonly number: number
   readonly text: string
   readonly path: Path
 }
 
-/** Consecutive lines that replace others. One of the two lists may be empty. */
+/** Consecutive new lines, and the old lines that they replace. One of the two lists may be empty. */
 interface Hunk {
-  readonly added: Line[]
-  readonly removed: Line[]
-  /** The number of its first line in the new text. */
-  readonly start: number
+  readonly addedLines: Line[]
+  readonly removedLines: Line[]
+  readonly startLineNumber: number
 }
-
-/** Tells whether a setting is one that the user is looking for. */
-export type PathTest = (path: Path) => boolean
 
 /** Texts that differ in more lines are different files, and comparing them would take long. */
 const maxChangedLines = 1000
 
-/** How many of the new keys and comments above a value are scrolled into view with it. */
+/**
+ * At most this many new lines above a value, such as its parent keys and comments, are scrolled into view
+ * with it.
+ */
 const maxLeadingLines = 6
 
-/** The number of keys of a section. A shorter path, such as `controlPlane.statefulSet`, says too little. */
+/**
+ * Settings belong to one section if their paths start with this many equal keys. Fewer keys, such as
+ * `controlPlane.statefulSet`, would say too little about a change.
+ */
 const sectionDepth = 3
 
-/** Blank lines count as comments. */
-const isComment = ({ text }: Line): boolean => /^\s*(#|$)/.test(text)
+const commentOrBlankPattern = /^\s*(#|$)/
+/** Matches a line that only opens a block, such as `etcd:`. */
+const blockStartPattern = /:\s*$/
+const listIndexPattern = /^\d+$/
 
-/** Comments and the keys of new blocks change together with the value that matters. */
-const hasValue = (line: Line): boolean => !isComment(line) && !/:\s*$/.test(line.text)
+/**
+ * Compares two values files line by line. `priorityTests` select the main change: it is a changed setting
+ * that passes the earliest possible test, or else any changed setting.
+ */
+export function compareFiles(
+  oldText: string,
+  newText: string,
+  priorityTests: readonly PathTest[],
+): ValuesDifference {
+  const hunks = findHunks(oldText, newText)
+  const [firstHunk] = hunks
+  if (!firstHunk) return { changedLines: [], linesAboveRemovals: [], mainChange: null }
+  const mainChange = findMainChange(hunks, priorityTests) ?? buildChangeWithoutPath(firstHunk)
+  const changedLines = hunks.flatMap(({ addedLines }) => addedLines.map((line) => line.number))
+  const linesAboveRemovals = new Set(hunks.filter(onlyRemovesValues).map(findLineAboveRemoval))
+  if (mainChange.isRemoved) linesAboveRemovals.add(mainChange.firstLine)
+  return { changedLines, linesAboveRemovals: [...linesAboveRemovals], mainChange }
+}
 
-function readLines(text: string) {
-  const paths = findLinePaths(text)
-  const lines = text
-    .split('\n')
-    .map((line, index): Line => ({ number: index + 1, text: line, path: paths?.[index] ?? [] }))
-  return { lines, isReadable: paths !== null }
+function findHunks(oldText: string, newText: string): readonly Hunk[] {
+  const oldFile = parseLines(oldText)
+  const newFile = parseLines(newText)
+  const toComparisonKey = oldFile.hasPaths && newFile.hasPaths ? joinPathAndText : (line: Line) => line.text
+  const diffParts = diffArrays(oldFile.lines.map(toComparisonKey), newFile.lines.map(toComparisonKey), {
+    maxEditLength: maxChangedLines,
+  })
+  // There is no result if too many lines differ.
+  return diffParts ? groupIntoHunks(diffParts, oldFile.lines, newFile.lines) : []
 }
 
 /**
- * Returns the key by which lines are compared. `enabled: true` below another key is another line. A list item
- * stays the same if its index changes.
+ * Each part of a diff is a run of added, removed or unchanged lines. Changed runs that follow each other form
+ * one hunk.
  */
-const identifyLine = (line: Line): string =>
-  isComment(line) ? line.text : [...line.path.filter((key) => !/^\d+$/.test(key)), line.text].join('\n')
-
-function findHunks(before: string, after: string): readonly Hunk[] {
-  const [oldFile, newFile] = [readLines(before), readLines(after)]
-  const identify = oldFile.isReadable && newFile.isReadable ? identifyLine : ({ text }: Line) => text
-  const parts = diffArrays(oldFile.lines.map(identify), newFile.lines.map(identify), {
-    maxEditLength: maxChangedLines,
-  })
+function groupIntoHunks(
+  diffParts: readonly { readonly added: boolean; readonly removed: boolean; readonly count: number }[],
+  oldLines: readonly Line[],
+  newLines: readonly Line[],
+): readonly Hunk[] {
   const hunks: Hunk[] = []
+  let currentHunk: Hunk | null = null
   let oldIndex = 0
   let newIndex = 0
-  let hunk: Hunk = { added: [], removed: [], start: 1 }
-  // A part that is neither added nor removed is unchanged, and begins a new hunk. There are no parts if too
-  // many lines differ.
-  for (const { added, removed, count } of parts ?? []) {
-    if (added) hunk.added.push(...newFile.lines.slice(newIndex, newIndex + count))
-    if (removed) hunk.removed.push(...oldFile.lines.slice(oldIndex, oldIndex + count))
-    if (!added) oldIndex += count
-    if (!removed) newIndex += count
-    if (!added && !removed) hunk = { added: [], removed: [], start: newIndex + 1 }
-    else if (hunks.at(-1) !== hunk) hunks.push(hunk)
+  for (const part of diffParts) {
+    const isUnchanged = !part.added && !part.removed
+    if (isUnchanged) {
+      currentHunk = null
+      oldIndex += part.count
+      newIndex += part.count
+      continue
+    }
+    if (!currentHunk) {
+      currentHunk = { addedLines: [], removedLines: [], startLineNumber: newIndex + 1 }
+      hunks.push(currentHunk)
+    }
+    if (part.added) {
+      currentHunk.addedLines.push(...newLines.slice(newIndex, newIndex + part.count))
+      newIndex += part.count
+    } else {
+      currentHunk.removedLines.push(...oldLines.slice(oldIndex, oldIndex + part.count))
+      oldIndex += part.count
+    }
   }
   return hunks
 }
 
-/** Returns the line of the new text below which the hunk's removed lines were. */
-const findGapLine = ({ start, added }: Hunk): number => Math.max(1, start + added.length - 1)
-
-/** The path that a line shares with the other values of its section. */
-function findSharedPath(lines: readonly Line[], { path }: Line): Path {
-  const section = lines.filter(
-    (line) => hasValue(line) && isPathPrefix(path.slice(0, sectionDepth), line.path),
-  )
-  const depth = path.findIndex((key, index) => section.some((line) => line.path[index] !== key))
-  return depth < 0 ? path : path.slice(0, depth)
+/** `hasPaths` is false, and every path is empty, if the text cannot be parsed. */
+function parseLines(text: string): { readonly lines: readonly Line[]; readonly hasPaths: boolean } {
+  const paths = findLinePaths(text)
+  const lines = text
+    .split('\n')
+    .map((lineText, index): Line => ({ number: index + 1, text: lineText, path: paths?.[index] ?? [] }))
+  return { lines, hasPaths: paths !== null }
 }
 
-const findValue = (lines: readonly Line[], isRelevant: PathTest): Line | undefined =>
-  lines.find((line) => hasValue(line) && isRelevant(line.path))
+/**
+ * Makes `enabled: true` under one key differ from the same text under another key. List indexes are left out,
+ * so that an item stays the same if it moves.
+ */
+function joinPathAndText(line: Line): string {
+  if (isCommentOrBlank(line)) return line.text
+  const keysWithoutIndexes = line.path.filter((key) => !listIndexPattern.test(key))
+  return [...keysWithoutIndexes, line.text].join('\n')
+}
+
+/** Tries one test after another. For each test, an added value is preferred to a removed one. */
+function findMainChange(hunks: readonly Hunk[], priorityTests: readonly PathTest[]): MainChange | null {
+  // If a hunk adds a value that passes a priority test, the user wants to see that value, and not what it has
+  // replaced.
+  const addsPriorityValue = ({ addedLines }: Hunk): boolean =>
+    priorityTests.some((isRelevant) => findValueLine(addedLines, isRelevant))
+  const removalCandidates = hunks.filter((hunk) => !addsPriorityValue(hunk))
+  for (const isRelevant of [...priorityTests, acceptAnyPath]) {
+    const change = findAddition(hunks, isRelevant) ?? findRemoval(removalCandidates, isRelevant)
+    if (change) return change
+  }
+  return null
+}
 
 function findAddition(hunks: readonly Hunk[], isRelevant: PathTest): MainChange | null {
-  for (const { added, start } of hunks) {
-    const value = findValue(added, isRelevant)
-    if (!value) continue
-    const line = Math.max(start, value.number - maxLeadingLines)
-    return { line, lastLine: start + added.length - 1, path: findSharedPath(added, value), isRemoved: false }
+  for (const { addedLines, startLineNumber } of hunks) {
+    const valueLine = findValueLine(addedLines, isRelevant)
+    if (!valueLine) continue
+    return {
+      firstLine: Math.max(startLineNumber, valueLine.number - maxLeadingLines),
+      lastLine: startLineNumber + addedLines.length - 1,
+      path: findCommonPathInSection(addedLines, valueLine.path),
+      isRemoved: false,
+    }
   }
   return null
 }
 
 function findRemoval(hunks: readonly Hunk[], isRelevant: PathTest): MainChange | null {
   for (const hunk of hunks) {
-    const value = findValue(hunk.removed, isRelevant)
-    if (!value) continue
-    const line = findGapLine(hunk)
-    return { line, lastLine: line, path: findSharedPath(hunk.removed, value), isRemoved: true }
+    const valueLine = findValueLine(hunk.removedLines, isRelevant)
+    if (!valueLine) continue
+    const lineNumber = findLineAboveRemoval(hunk)
+    const path = findCommonPathInSection(hunk.removedLines, valueLine.path)
+    return { firstLine: lineNumber, lastLine: lineNumber, path, isRemoved: true }
   }
   return null
 }
 
-/** Added values come before removed ones. If k0s replaces k3s, the change is therefore k0s. */
-function findMainChange(hunks: readonly Hunk[], preferences: readonly PathTest[]): MainChange | null {
-  // A removal counts only if its hunk adds no preferred value. The last test accepts any setting.
-  const hunksWithoutPreferredAddition = hunks.filter(
-    ({ added }) => !preferences.some((isRelevant) => findValue(added, isRelevant)),
-  )
-  for (const isRelevant of [...preferences, () => true]) {
-    const mainChange =
-      findAddition(hunks, isRelevant) ?? findRemoval(hunksWithoutPreferredAddition, isRelevant)
-    if (mainChange) return mainChange
-  }
-  return null
+/** Points to the start of a hunk. This is the fallback if no value has changed. */
+function buildChangeWithoutPath(hunk: Hunk): MainChange {
+  const lineNumber = hunk.addedLines[0]?.number ?? findLineAboveRemoval(hunk)
+  return { firstLine: lineNumber, lastLine: lineNumber, path: [], isRemoved: hunk.addedLines.length === 0 }
 }
 
 /**
- * Compares two values files by line.
- * @param preferences choose the main change; the first test that any changed setting passes decides
+ * Shortens a path to the part that it shares with all other values of its section. For example, if the lines
+ * set `a.b.c.cpu` and `a.b.c.memory`, the result is `a.b.c`.
  */
-export function compareFiles(
-  before: string,
-  after: string,
-  preferences: readonly PathTest[],
-): ValuesDifference {
-  const hunks = findHunks(before, after)
-  const [firstHunk] = hunks
-  if (!firstHunk) return { lines: [], gaps: [], main: null }
-  const line = firstHunk.added[0]?.number ?? findGapLine(firstHunk)
-  const isRemoved = firstHunk.added.length === 0
-  const mainChange = findMainChange(hunks, preferences) ?? { line, lastLine: line, path: [], isRemoved }
-  const removalHunks = hunks.filter(({ added, removed }) => removed.some(hasValue) && !added.some(hasValue))
-  return {
-    lines: hunks.flatMap(({ added }) => added.map(({ number }) => number)),
-    gaps: [
-      ...new Set([...removalHunks.map(findGapLine), ...(mainChange.isRemoved ? [mainChange.line] : [])]),
-    ],
-    main: mainChange,
-  }
+function findCommonPathInSection(lines: readonly Line[], path: Path): Path {
+  const sectionPath = path.slice(0, sectionDepth)
+  const sectionLines = lines.filter((line) => hasValue(line) && isPathPrefix(sectionPath, line.path))
+  const firstDifferingIndex = path.findIndex((key, index) =>
+    sectionLines.some((line) => line.path[index] !== key),
+  )
+  return firstDifferingIndex < 0 ? path : path.slice(0, firstDifferingIndex)
+}
+
+/** The removed lines of a hunk count as lying below its added lines. */
+function findLineAboveRemoval({ startLineNumber, addedLines }: Hunk): number {
+  return Math.max(1, startLineNumber + addedLines.length - 1)
+}
+
+function onlyRemovesValues({ addedLines, removedLines }: Hunk): boolean {
+  return removedLines.some(hasValue) && !addedLines.some(hasValue)
+}
+
+function findValueLine(lines: readonly Line[], isRelevant: PathTest): Line | undefined {
+  return lines.find((line) => hasValue(line) && isRelevant(line.path))
+}
+
+/** Returns true for `enabled: true`, and false for `etcd:`, a comment or a blank line. */
+function hasValue(line: Line): boolean {
+  return !isCommentOrBlank(line) && !blockStartPattern.test(line.text)
+}
+
+function isCommentOrBlank(line: Line): boolean {
+  return commentOrBlankPattern.test(line.text)
+}
+
+function acceptAnyPath(): boolean {
+  return true
 }

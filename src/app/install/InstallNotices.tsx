@@ -1,0 +1,95 @@
+import { diffValues, type Finding, type JsonObject, listActionableFindings } from '../../core/index.ts'
+import { listHostRemedies } from '../../core/exchange/installers/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
+import { openField } from '../base/routing/open-field.ts'
+import { useReadiness } from '../base/state/readiness.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
+import { useExportChoices } from '../export/choices.ts'
+import styles from './Install.module.css'
+import { Remedies } from './Checklist.tsx'
+import { messages } from './messages.ts'
+
+// The notices at the top of the wizard's last step. They say what the user should do before running the
+// commands.
+
+/**
+ * Shows why the values cannot be installed, and the remaining errors and warnings with their fixes. They are
+ * repeated here because many settings cannot be changed after installation.
+ */
+export function RemainingFindings(): React.JSX.Element | null {
+  const readiness = useReadiness()
+  const findings = useDeepEqualSelector(({ view }) =>
+    listActionableFindings(view).filter(({ severity }) => severity !== 'info'),
+  )
+  // `ValuesToFillIn` reports the unfilled values.
+  const isBlocked =
+    !readiness.isInstallable && readiness.state !== 'loading' && readiness.state !== 'unfilled'
+  if (!isBlocked && findings.length === 0) return null
+  const doesFindingRepeatDetail = findings.some(({ message }) => message === readiness.detail)
+  const shouldShowDetail = isBlocked && Boolean(readiness.detail) && !doesFindingRepeatDetail
+  return (
+    <section className={styles['faults']} aria-label={messages.openFaults()}>
+      {isBlocked && <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>}
+      {shouldShowDetail && <p>{readiness.detail}</p>}
+      {findings.map((finding) => (
+        <FindingCard key={buildFindingKey(finding)} finding={finding} links={buildSettingLinks(finding)} />
+      ))}
+    </section>
+  )
+}
+
+/** Lists the values that only the user knows, each with a link to its field. */
+export function ValuesToFillIn(): React.JSX.Element | null {
+  const valuesToFill = useWizard(({ view }) => view.valuesToFill)
+  if (valuesToFill.length === 0) return null
+  return (
+    <Panel className={styles['notice']}>
+      <VerdictLine tone="warning">{messages.toFillIn()}</VerdictLine>
+      {valuesToFill.map(({ path, title, help }) => (
+        <p key={path.join('.')}>
+          <Button variant="link" onClick={() => openField(path)}>
+            {title}
+          </Button>
+          {help && `: ${help}`}
+        </p>
+      ))}
+    </Panel>
+  )
+}
+
+/**
+ * Shows commands that create classes, such as a StorageClass, that the host cluster may lack. It is only for
+ * a running virtual cluster, because a new one has these commands in its first install step.
+ */
+export function ClassesToCreate(): React.JSX.Element | null {
+  const hostChecks = useWizard(({ view }) => view.manualHostChecks)
+  const runningValues = useWizard(({ config }) => config.cluster.previous?.values)
+  const { shell } = useExportChoices()
+  const checksForNewClasses = hostChecks.filter(({ help, requiredObject }) => {
+    const canBeCreatedFromManifest = help?.kind === 'manifest'
+    return canBeCreatedFromManifest && !isNameInValues(requiredObject.name, runningValues ?? {})
+  })
+  const createCommands = checksForNewClasses.flatMap((check) => listHostRemedies(check, shell))
+  if (createCommands.length === 0) return null
+  return (
+    <Panel className={styles['notice']}>
+      <Remedies remedies={createCommands} />
+    </Panel>
+  )
+}
+
+/** Returns a link to the first setting that a finding concerns, if it concerns any. */
+function buildSettingLinks(finding: Finding) {
+  const [firstPath] = finding.paths
+  if (!firstPath) return []
+  return [{ title: messages.toSetting(), onClick: () => openField(firstPath) }]
+}
+
+/** Checks whether any setting has this name as its value. */
+function isNameInValues(name: string, values: JsonObject): boolean {
+  // Compared with empty values, every setting is a difference.
+  const settingValues = diffValues(values, {}).map(({ before }) => before)
+  return settingValues.includes(name)
+}

@@ -1,0 +1,102 @@
+import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.ts'
+import type { TextFix } from '../../core/checks/language/index.ts'
+import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
+import { t } from '../../i18n/index.ts'
+import { flushEditorText, startUndoStep } from '../base/state/edit-values.ts'
+import { needsPreview } from '../base/state/needs-preview.ts'
+import { findMarkers } from '../base/routing/place-finding.ts'
+import { revealInManifests } from '../base/routing/reveal-in-output.ts'
+import { getWizardState } from '../base/state/store.ts'
+import { dispatch } from '../base/state/dispatch.ts'
+import { askLanguage } from './ask-language.ts'
+import { listQuickFixes } from './known-problems.ts'
+import { findTextProblems, getShownEditorText } from './text-problems.ts'
+
+// Provides the values editor with completions, hover help and quick fixes. A quick fix repairs either a
+// problem in the text, such as a syntax error, or a finding of the rules.
+
+interface LineRange {
+  readonly first: number
+  readonly last: number
+}
+
+/** Opens a dialog that shows what a fix would change, and lets the user apply it. */
+type FixPreviewer = (fix: Fix) => void
+
+export function createValuesLanguageService(previewFix: FixPreviewer): LanguageService {
+  return {
+    complete: async (text, offset, signal) => {
+      const answer = await askLanguage(getWizardState().catalog, { kind: 'complete', text, offset }, signal)
+      return answer?.kind === 'complete' ? answer.result : []
+    },
+    hover: async (text, offset, signal) => {
+      const answer = await askLanguage(getWizardState().catalog, { kind: 'hover', text, offset }, signal)
+      return answer?.kind === 'hover' ? answer.result : null
+    },
+    hoverAction: ({ path }) => {
+      // Standalone and Docker, which have a deployment mode, render no manifests.
+      const hasManifests = !resolveDeploymentMode(getWizardState().config)
+      return hasManifests ? { title: t`Show in the manifests`, run: () => revealInManifests(path) } : null
+    },
+    fixes: async (text, lines, signal) => {
+      const allProblems = (await findTextProblems(text, getWizardState().catalog, signal)) ?? []
+      const problems = allProblems.filter(({ range }) => overlapsLines(range, lines))
+      const rankedFixes = listQuickFixes(problems, listFindingsInLines(text, lines))
+      return rankedFixes.map((candidate, index): QuickFix => {
+        const isTopRanked = index === 0
+        if (candidate.kind === 'text') return buildTextQuickFix(candidate.fix, isTopRanked)
+        return buildFindingQuickFix(candidate.fix, isTopRanked, previewFix)
+      })
+    },
+  }
+}
+
+function listFindingsInLines(text: string, lines: LineRange): readonly Finding[] {
+  const state = getWizardState()
+  // The findings refer to the last valid values, so they do not apply to any other text.
+  const isCheckedText = state.config.invalidText === null && text === getShownEditorText(state)
+  if (!isCheckedText) return []
+  return findMarkers(text, state.view.findings)
+    .filter(({ marker }) => overlapsLines(marker, lines))
+    .map(({ finding }) => finding)
+}
+
+function overlapsLines(
+  range: { readonly startLine: number; readonly endLine: number },
+  lines: LineRange,
+): boolean {
+  return range.startLine <= lines.last && range.endLine >= lines.first
+}
+
+/** Builds a quick fix that edits the text in an undo step of its own. */
+function buildTextQuickFix(fix: TextFix, isTopRanked: boolean): QuickFix {
+  return {
+    title: fix.title,
+    isPreferred: isTopRanked,
+    run: (applyEdits) => {
+      startUndoStep()
+      applyEdits(fix.edits)
+      // Write the edited text to the config now, and keep later typing out of this undo step.
+      flushEditorText()
+      startUndoStep()
+    },
+  }
+}
+
+/**
+ * Builds a quick fix that changes the config. A fix that removes settings is previewed first, which an
+ * ellipsis in its title indicates.
+ */
+function buildFindingQuickFix(fix: Fix, isTopRanked: boolean, previewFix: FixPreviewer): QuickFix {
+  const shouldPreview = needsPreview(fix, getWizardState().config)
+  return {
+    title: shouldPreview ? `${fix.title}…` : fix.title,
+    isPreferred: isTopRanked && fix.kind === 'safe',
+    run: () => {
+      // Write pending keystrokes to the config before the fix changes it.
+      flushEditorText()
+      if (shouldPreview) previewFix(fix)
+      else dispatch({ type: 'fix', patch: fix.patch })
+    },
+  }
+}

@@ -1,0 +1,122 @@
+import { useEffect, useMemo } from 'react'
+import { useForm, useWatch } from 'react-hook-form'
+import * as z from 'zod/mini'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/index.ts'
+import { readDownloadFacts } from '../../wizard/steps/start/open-file.ts'
+import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
+import { createSchemaResolver } from '../base/form/schema-resolver.ts'
+import { setImportAnswers, findStatedMinor } from '../import/import-session.ts'
+import type { ParsedSource, StatedRelease } from '../import/open-release.ts'
+import { messages } from './messages.ts'
+
+// Holds and validates the answers of the form that asks for what an imported text does not say about its
+// release: the chart version, the name, the namespace and the installer.
+
+export type ReleaseDetailsState = ReturnType<typeof useReleaseDetailsForm>
+
+interface EnteredVersion {
+  readonly chartMinor: string
+  /** This is undefined if the user has entered no patch number. */
+  readonly exactChartVersion: string | undefined
+}
+
+/**
+ * Matches `0.36`, `v0.36.1` or `vcluster-0.36.1-rc.2`. In the last example, the patch suffix is `.1-rc.2`.
+ */
+const chartVersionPattern =
+  /^(?:vcluster-|v)?(?<chartMinor>\d+\.\d+)(?<patchSuffix>\.\d{1,4}(?:-[\w.]{1,40})?)?$/
+
+/** `tool` is the ID of the installer. */
+const emptyAnswers = { version: '', name: '', namespace: '', tool: '' }
+
+const optionalNameSchema = createParserSchema<string>((text) =>
+  text.trim() === '' ? { ok: true, value: '' } : parseDnsLabel(text.trim()),
+)
+
+export function useReleaseDetailsForm(parsedImport: ParsedSource) {
+  const { imported } = parsedImport
+  const prefilledAnswers = useMemo(() => readAnswersFromComments(imported), [imported])
+  const schema = createAnswersSchema(imported)
+  const { control, register, handleSubmit, formState } = useForm({
+    resolver: createSchemaResolver(schema),
+    values: { ...emptyAnswers, ...prefilledAnswers },
+    resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
+  })
+  const answers = { ...emptyAnswers, ...useWatch({ control }) }
+  const enteredVersion = parseChartVersion(answers.version)
+  const isParsedForEnteredVersion = useImportForMinor(parsedImport, enteredVersion?.chartMinor)
+
+  // Validate directly instead of reading the form's errors, because a new text changes the answers and the
+  // schema without triggering validation.
+  const findError = (fieldName: 'version' | 'name' | 'namespace'): string | null =>
+    findFirstIssue(schema.shape[fieldName], answers[fieldName])?.message ?? null
+  const errors = {
+    // The required version starts empty, so its error is shown only after the user has submitted the form.
+    version: formState.isSubmitted ? findError('version') : null,
+    name: findError('name'),
+    namespace: findError('namespace'),
+  }
+  const enteredDetails: StatedRelease = {
+    name: answers.name.trim(),
+    namespace: answers.namespace.trim(),
+    exactChartVersion: enteredVersion?.exactChartVersion,
+    installerId: installerIds.find((id) => id === answers.tool),
+  }
+  const name = imported.release.name ?? answers.name
+  const namespace = imported.release.namespace ?? answers.namespace
+  return {
+    register,
+    handleSubmit,
+    errors,
+    enteredDetails,
+    isPrefilled: prefilledAnswers !== null,
+    hasNameAndNamespace: Boolean(name && namespace),
+    canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
+  }
+}
+
+/**
+ * Has the text parsed again if the user has entered another chart minor. Returns false until the new result
+ * has arrived.
+ */
+function useImportForMinor(parsedImport: ParsedSource, enteredMinor: string | undefined): boolean {
+  const parsedMinor = parsedImport.minor
+  const wantedMinor = enteredMinor ?? parsedMinor
+  useEffect(() => {
+    if (wantedMinor !== parsedMinor) setImportAnswers({ chart: wantedMinor })
+  }, [wantedMinor, parsedMinor])
+  return wantedMinor === parsedMinor
+}
+
+/**
+ * A file from this wizard records its version and names in comments. They may be outdated, so they only
+ * prefill the form. Returns null if there is nothing to prefill.
+ */
+function readAnswersFromComments(imported: ImportedRelease) {
+  // The import has already read the version from the header comment.
+  if (imported.declaredChart?.isFromHeader) return { version: imported.exactChartVersion ?? '' }
+  const isVersionInText = Boolean(findStatedMinor(imported))
+  if (isVersionInText) return null
+  return readDownloadFacts(imported.valuesFileText ?? '')
+}
+
+function createAnswersSchema(imported: ImportedRelease) {
+  const isVersionInText = Boolean(findStatedMinor(imported))
+  const isAcceptedVersion = (text: string): boolean => isVersionInText || parseChartVersion(text) !== null
+  const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
+  const newestMinor = chartMinorsNewestFirst[0] ?? ''
+  return z.object({
+    version: z.string().check(z.refine(isAcceptedVersion, messages.badVersion(oldestMinor, newestMinor))),
+    name: optionalNameSchema,
+    namespace: optionalNameSchema,
+    tool: z.string(),
+  })
+}
+
+/** Returns null unless the text is a version of a supported chart minor. */
+function parseChartVersion(text: string): EnteredVersion | null {
+  const { chartMinor = '', patchSuffix } = chartVersionPattern.exec(text.trim())?.groups ?? {}
+  if (!chartMinorsNewestFirst.includes(chartMinor)) return null
+  return { chartMinor, exactChartVersion: patchSuffix ? `${chartMinor}${patchSuffix}` : undefined }
+}

@@ -1,0 +1,154 @@
+import { isSameJson, formatPath, createYamlLocator, type Path } from '../../core/index.ts'
+import { findBlocks, hidesLine } from '../../editor/blocks.ts'
+import type { LineRequest } from '../../editor/CodePane.tsx'
+import { toEditorText } from '../../editor/text.ts'
+import { listStepFields, valueEditingSteps } from '../../wizard/steps/field-index.ts'
+import { getWizardState, selectValuesText, type WizardState } from '../base/state/store.ts'
+import type { ValuesDifference } from './changed-lines.ts'
+import { generatedManifestPattern } from './long-blocks.ts'
+
+// Computes which lines of the values file the editor should highlight and scroll to for a setting, a step of
+// the wizard, or a change. Line numbers start at 1.
+
+export interface EditorHighlight {
+  readonly highlightedLines: readonly number[]
+  /** The lines below which settings were removed. */
+  readonly linesAboveRemovals: readonly number[]
+  /** The line to scroll to. Without a `scrollOnlyAlignment`, the editor also takes the focus. */
+  readonly lineRequest: LineRequest | null
+  /** The path that is shown below the editor. */
+  readonly pathLabel: string
+  /** Says whether the last action removed all of the setting at that path, or a part of it. */
+  readonly removalExtent: 'all' | 'part' | null
+}
+
+const noLines: readonly number[] = []
+
+export const emptyEditorHighlight: EditorHighlight = {
+  highlightedLines: noLines,
+  linesAboveRemovals: noLines,
+  lineRequest: null,
+  pathLabel: '',
+  removalExtent: null,
+}
+
+/** Matches the spaces and list dashes at the start of a line. */
+const indentationPattern = /^[ -]+/
+
+/** Highlights the line of a setting. If the file lacks the setting, only its path is shown. */
+export function buildSettingHighlight(path: Path): EditorHighlight {
+  const line = findSettingLine(path)
+  const pathLabel = formatPath(path)
+  if (line === null) return { ...emptyEditorHighlight, pathLabel }
+  return {
+    ...emptyEditorHighlight,
+    pathLabel,
+    highlightedLines: [line],
+    lineRequest: { line, scrollOnlyAlignment: 'middle' },
+  }
+}
+
+/** Scrolls to the settings of a step, or to the start of the file if it has none of them. */
+export function buildStepHighlight(stepId: string): EditorHighlight {
+  const line = findStepLine(stepId) ?? 1
+  return { ...emptyEditorHighlight, lineRequest: { line, scrollOnlyAlignment: 'top' } }
+}
+
+/**
+ * Highlights a line, or the line nearest to a setting, and moves the focus there. Returns null if there is no
+ * such line.
+ */
+export function buildFocusHighlight(lineOrPath: number | Path): EditorHighlight | null {
+  const isLineNumber = typeof lineOrPath === 'number'
+  const line = isLineNumber ? lineOrPath : locateSettingOrParent(lineOrPath)?.startLine
+  if (line === undefined) return null
+  const pathLabel = isLineNumber ? '' : formatPath(lineOrPath)
+  return { ...emptyEditorHighlight, highlightedLines: [line], lineRequest: { line }, pathLabel }
+}
+
+/**
+ * The name and the namespace are not settings. They are in the first comments of the file, so there is no
+ * path to show.
+ */
+export function buildRenamingHighlight({ changedLines }: ValuesDifference): EditorHighlight {
+  const lineRequest: LineRequest = { line: changedLines[0] ?? 1, scrollOnlyAlignment: 'middle' }
+  return { ...emptyEditorHighlight, highlightedLines: changedLines, lineRequest }
+}
+
+/** Highlights all changed lines, and scrolls to the main change. */
+export function buildChangeHighlight(
+  difference: ValuesDifference,
+  newText: string,
+  currentHighlight: EditorHighlight,
+): EditorHighlight {
+  const { changedLines, linesAboveRemovals, mainChange } = difference
+  if (!mainChange) return emptyEditorHighlight
+  const hasRemovals = linesAboveRemovals.length > 0
+  const hasPath = mainChange.path.length > 0
+  // While the user types into one field, the same line changes again and again. Reusing the same arrays
+  // spares the editor an update.
+  const isSameLineAgain =
+    changedLines.length === 1 && !hasRemovals && isSameJson(currentHighlight.highlightedLines, changedLines)
+  return {
+    highlightedLines: isSameLineAgain ? currentHighlight.highlightedLines : changedLines,
+    linesAboveRemovals: hasRemovals ? linesAboveRemovals : noLines,
+    lineRequest: { line: mainChange.firstLine, lastLine: mainChange.lastLine, scrollOnlyAlignment: 'middle' },
+    pathLabel: hasPath ? formatPath(mainChange.path) + formatFoldedLineSuffix(newText, difference) : '',
+    removalExtent: hasPath && mainChange.isRemoved ? getRemovalExtent(mainChange.path) : null,
+  }
+}
+
+export function isSettingInValuesText(path: Path): boolean {
+  return findSettingLine(path) !== null
+}
+
+export function selectNormalisedValuesText(state: WizardState): string {
+  return toEditorText(selectValuesText(state))
+}
+
+function getRemovalExtent(removedPath: Path): 'all' | 'part' {
+  return isSettingInValuesText(removedPath) ? 'part' : 'all'
+}
+
+/**
+ * The editor folds generated manifests, so a change in one cannot be seen. If the main change is the only
+ * such line, this returns its text, such as ` › replicas: 2`. Otherwise it returns an empty string.
+ */
+function formatFoldedLineSuffix(text: string, difference: ValuesDifference): string {
+  const { changedLines, linesAboveRemovals, mainChange } = difference
+  const foldedBlocks = findBlocks(text, generatedManifestPattern)
+  const changedFoldedLines = changedLines.filter((line) =>
+    foldedBlocks.some((block) => hidesLine(block, line)),
+  )
+  const isSingleLineChange = changedFoldedLines.length === 1 && linesAboveRemovals.length === 0
+  if (!mainChange || !isSingleLineChange) return ''
+  if (changedFoldedLines[0] !== mainChange.firstLine) return ''
+  const lineText = text.split('\n')[mainChange.firstLine - 1]?.replace(indentationPattern, '')
+  return ` › ${lineText}`
+}
+
+/** Finds the first setting of a step that the file has, and returns the line of its parent key. */
+function findStepLine(stepId: string): number | null {
+  // This step selects the backing store in a table, which is not one of its fields.
+  if (stepId === 'backing-store') return findSettingLine(['controlPlane', 'backingStore'])
+  const step = valueEditingSteps.find(({ id }) => id === stepId)
+  if (!step) return null
+  const fieldPaths = listStepFields(step).map(({ path }) => path.split('.'))
+  const firstPathInFile = fieldPaths.find(isSettingInValuesText)
+  if (!firstPathInFile) return null
+  const parentPath = firstPathInFile.slice(0, -1)
+  return findSettingLine(parentPath)
+}
+
+/** Returns null if the file does not have the setting. */
+function findSettingLine(path: Path): number | null {
+  const location = locateSettingOrParent(path)
+  // The location of a parent has a smaller depth.
+  return location?.depth === path.length ? location.startLine : null
+}
+
+/** Locates a setting in the current values file, or its nearest parent if the file lacks the setting. */
+function locateSettingOrParent(path: Path) {
+  const locate = createYamlLocator(selectNormalisedValuesText(getWizardState()))
+  return locate(path)
+}
