@@ -3,12 +3,16 @@ import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import { type Json, type Path, isObject } from '../../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
-import type { Rule, RawFinding } from '../../engine/rule.ts'
+import type { Fix, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import {
   readBudgetLimits,
-  budgetPaths,
+  budgetEnabledPath,
+  minAvailablePath,
+  maxUnavailablePath,
+  controlPlaneAppLabel,
+  countOrPercentagePattern,
   budgetTemplate,
   isBudgetLimitSet,
   buildOneEvictionFix,
@@ -18,13 +22,12 @@ import { editValue, fix, buildAddHostManifestEdit } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules find settings of the control plane's PodDisruptionBudget ("pdb") that Helm, Kubernetes or the
-// control plane rejects. `readBudgetLimits` returns minAvailable and maxUnavailable as `min` and `max`, or
-// null if the budget is disabled.
+// control plane rejects.
 
 const budgetPath = paths.podDisruptionBudget
-const { enabled: enabledPath, min: minAvailablePath, max: maxUnavailablePath } = budgetPaths
 const evictionPolicyPath = [...budgetPath, 'unhealthyPodEvictionPolicy']
 const specPath = [...budgetPath, 'spec']
+const firstKubeMinorWithEvictionPolicy = 27
 
 export const budgetValueRules: readonly Rule[] = [
   {
@@ -35,8 +38,9 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'A disruption budget takes only one of them. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check(context) {
-      const budget = readBudgetLimits(context)
-      if (!isBudgetLimitSet(budget?.min) || !isBudgetLimitSet(budget?.max)) return []
+      const limits = readBudgetLimits(context)
+      const hasBothLimits = isBudgetLimitSet(limits?.min) && isBudgetLimitSet(limits?.max)
+      if (!hasBothLimits) return []
       const message = t`The disruption budget sets both minAvailable and maxUnavailable, so the control plane will not start.`
       return [
         {
@@ -59,32 +63,7 @@ export const budgetValueRules: readonly Rule[] = [
     title: 'Invalid eviction policy',
     why: 'The policy decides whether pods that are not ready may be evicted: IfHealthyBudget or AlwaysAllow. Kubernetes before 1.27 does not support it.',
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
-    check(context) {
-      const policy = read.object(context.values, budgetPath)['unhealthyPodEvictionPolicy']
-      const hasPolicy = policy !== undefined && policy !== null && policy !== ''
-      if (readBudgetLimits(context) === null || !hasPolicy) return []
-      const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-      const isValidPolicy = policy === 'IfHealthyBudget' || policy === 'AlwaysAllow'
-      if (hostMinor !== null && hostMinor < 27) {
-        const message = t`Kubernetes 1.${hostMinor} on the host cluster does not support unhealthyPodEvictionPolicy.`
-        return [
-          {
-            paths: [evictionPolicyPath],
-            message,
-            fix: fix.safe(t`Remove the policy`, editValue.unset(evictionPolicyPath)),
-          },
-        ]
-      }
-      if (isValidPolicy) return []
-      const message = t`${JSON.stringify(policy)} is not a valid eviction policy: use AlwaysAllow or IfHealthyBudget.`
-      return [
-        {
-          paths: [evictionPolicyPath],
-          message,
-          fix: fix.toConfirm(t`Use AlwaysAllow`, editValue.set(evictionPolicyPath, 'AlwaysAllow')),
-        },
-      ]
-    },
+    check: checkEvictionPolicy,
     examples: {
       bad: [
         budgetExample({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'Never' }),
@@ -119,21 +98,9 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'minAvailable, maxUnavailable and unhealthyPodEvictionPolicy belong directly below podDisruptionBudget.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.31.0'],
     check({ values }) {
-      const spec = read.object(values, budgetPath)['spec']
-      if (spec === undefined) return []
-      const keys = ['minAvailable', 'maxUnavailable', 'unhealthyPodEvictionPolicy']
-      const keysToMove = keys.filter((key) => isObject(spec) && spec[key] !== undefined && spec[key] !== null)
-      const edits = keysToMove.map((key) =>
-        editValue.set([...budgetPath, key], read.object(values, [...budgetPath, 'spec'])[key] ?? null),
-      )
+      if (getAtPath(values, specPath) === undefined) return []
       const message = t`Helm rejects podDisruptionBudget.spec: its settings belong one level up.`
-      return [
-        {
-          paths: [specPath],
-          message,
-          fix: fix.safe(t`Move the settings up`, editValue.unset(specPath), ...edits),
-        },
-      ]
+      return [{ paths: [specPath], message, fix: buildMoveSpecUpFix(read.object(values, specPath)) }]
     },
     examples: {
       bad: [
@@ -153,17 +120,8 @@ export const budgetValueRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.30.5', budgetTemplate],
     check({ values }) {
       if (getAtPath(values, budgetPath) === undefined) return []
-      // `vcluster` is the `app` label of the control-plane pods. A host manifest is an extra object that the
-      // chart creates.
-      const manifestEdits = hasHostBudget(values, 'vcluster')
-        ? []
-        : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster'))]
       const message = t`This chart has no podDisruptionBudget: use 0.31 or later, or a host manifest.`
-      const suggestedFix =
-        read.switchAsString(values, enabledPath) === 'false'
-          ? fix.safe(t`Remove the settings`, editValue.unset(budgetPath))
-          : fix.safe(t`Use a host manifest`, editValue.unset(budgetPath), ...manifestEdits)
-      return [{ paths: [budgetPath], message, fix: suggestedFix }]
+      return [{ paths: [budgetPath], message, fix: buildUnsupportedBudgetFix(values) }]
     },
     examples: {
       bad: [
@@ -182,10 +140,12 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'minAvailable and maxUnavailable take a whole number or a percentage.',
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
     check(context) {
-      const budget = readBudgetLimits(context)
-      return budget
-        ? [...checkLimit(budget.min, minAvailablePath), ...checkLimit(budget.max, maxUnavailablePath)]
-        : []
+      const limits = readBudgetLimits(context)
+      if (!limits) return []
+      return [
+        ...checkLimitType(limits.min, minAvailablePath),
+        ...checkLimitType(limits.max, maxUnavailablePath),
+      ]
     },
     examples: {
       bad: [
@@ -201,11 +161,56 @@ export const budgetValueRules: readonly Rule[] = [
   },
 ]
 
-function checkLimit(amount: Json | undefined, limitPath: Path): readonly RawFinding[] {
-  if (amount === undefined) return []
-  const isCount = typeof amount === 'number' && Number.isInteger(amount) && amount >= 0
-  const isText = typeof amount === 'string' && /^\d+%?$/.test(amount)
-  if (isCount || isText) return []
-  const message = t`${limitPath.at(-1) ?? ''} takes a whole number or a percentage, not ${formatValueForMessage(amount)}.`
+function checkEvictionPolicy(context: RuleContext): readonly RawFinding[] {
+  const policy = read.object(context.values, budgetPath)['unhealthyPodEvictionPolicy']
+  const hasPolicy = policy !== undefined && policy !== null && policy !== ''
+  const hasBudget = readBudgetLimits(context) !== null
+  if (!hasBudget || !hasPolicy) return []
+
+  const kubeMinor = parseMinorNumber(context.cluster.kubeVersion)
+  if (kubeMinor !== null && kubeMinor < firstKubeMinorWithEvictionPolicy) {
+    const message = t`Kubernetes 1.${kubeMinor} on the host cluster does not support unhealthyPodEvictionPolicy.`
+    const removePolicyFix = fix.safe(t`Remove the policy`, editValue.unset(evictionPolicyPath))
+    return [{ paths: [evictionPolicyPath], message, fix: removePolicyFix }]
+  }
+
+  const isValidPolicy = policy === 'IfHealthyBudget' || policy === 'AlwaysAllow'
+  if (isValidPolicy) return []
+  const message = t`${JSON.stringify(policy)} is not a valid eviction policy: use AlwaysAllow or IfHealthyBudget.`
+  const alwaysAllowFix = fix.toConfirm(t`Use AlwaysAllow`, editValue.set(evictionPolicyPath, 'AlwaysAllow'))
+  return [{ paths: [evictionPolicyPath], message, fix: alwaysAllowFix }]
+}
+
+/** Builds a fix that turns `spec: { minAvailable: 2 }` into `minAvailable: 2`. */
+function buildMoveSpecUpFix(spec: JsonObject): Fix {
+  const edits = [editValue.unset(specPath)]
+  for (const key of ['minAvailable', 'maxUnavailable', 'unhealthyPodEvictionPolicy']) {
+    const value = spec[key]
+    if (value !== undefined && value !== null) edits.push(editValue.set([...budgetPath, key], value))
+  }
+  return fix.safe(t`Move the settings up`, ...edits)
+}
+
+/**
+ * Builds a fix that removes the budget settings. Unless they disable the budget, a host manifest (an extra
+ * object that the chart creates) takes their place.
+ */
+function buildUnsupportedBudgetFix(values: JsonObject): Fix {
+  const edits = [editValue.unset(budgetPath)]
+  const isBudgetDisabled = read.switchAsString(values, budgetEnabledPath) === 'false'
+  if (isBudgetDisabled) return fix.safe(t`Remove the settings`, ...edits)
+  if (!hasHostBudget(values, controlPlaneAppLabel)) {
+    edits.push(buildAddHostManifestEdit(values, buildDisruptionBudgetManifest(controlPlaneAppLabel)))
+  }
+  return fix.safe(t`Use a host manifest`, ...edits)
+}
+
+function checkLimitType(limit: Json | undefined, limitPath: Path): readonly RawFinding[] {
+  if (limit === undefined) return []
+  const isValidNumber = typeof limit === 'number' && Number.isInteger(limit) && limit >= 0
+  const isValidString = typeof limit === 'string' && countOrPercentagePattern.test(limit)
+  if (isValidNumber || isValidString) return []
+  const limitName = limitPath.at(-1) ?? ''
+  const message = t`${limitName} takes a whole number or a percentage, not ${formatValueForMessage(limit)}.`
   return [{ paths: [limitPath], message, fix: buildOneEvictionFix() }]
 }

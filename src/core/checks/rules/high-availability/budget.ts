@@ -2,84 +2,40 @@ import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
+import type { Edit } from '../../../config.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildAddHostManifestEdit } from '../../engine/fixes.ts'
 import { joinNamesWithAnd } from '../../engine/wording.ts'
 
 // These rules check the effect of the control plane's PodDisruptionBudget ("pdb"): whether it is missing,
 // blocks all node drains, or protects nothing. `budget-values.ts` checks that its settings are valid.
 
-const budgetPath = paths.podDisruptionBudget
-export const budgetPaths = {
-  enabled: [...budgetPath, 'enabled'],
-  min: [...budgetPath, 'minAvailable'],
-  max: [...budgetPath, 'maxUnavailable'],
-}
-const { enabled: enabledPath, min: minAvailablePath, max: maxUnavailablePath } = budgetPaths
-export const budgetTemplate = 'loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'
-const docs = [budgetTemplate]
-const disruptionControllerSource = 'kubernetes/kubernetes pkg/controller/disruption/disruption.go'
-
-export const buildOneEvictionFix = () =>
-  fix.safe(
-    t`Allow one eviction at a time`,
-    editValue.unset(minAvailablePath),
-    editValue.set(maxUnavailablePath, 1),
-  )
-
-const deployedEtcdSettings = { backingStore: { etcd: { deploy: { enabled: true } } } }
-export function budgetExample(
-  podDisruptionBudget: JsonObject,
-  replicas = 3,
-  otherSettings: JsonObject = deployedEtcdSettings,
-): RuleExample {
-  const statefulSet = { highAvailability: { replicas } }
-  return ruleExample.controlPlane({ ...otherSettings, statefulSet, advanced: { podDisruptionBudget } })
-}
-const embeddedEtcdSettings = { backingStore: { etcd: { embedded: { enabled: true } } } }
-
-/** Limits of the control plane's disruption budget. */
-interface Budget {
+/** The two limits of the budget that the chart creates. A missing, null or empty limit is undefined. */
+interface BudgetLimits {
   readonly min: Json | undefined
   readonly max: Json | undefined
 }
 
-/**
- * Returns the limits of the budget. Returns null if it is disabled, or has a `spec` key, which the schema
- * rejects.
- */
-export function readBudgetLimits({ values }: RuleContext): Budget | null {
-  const budget = read.object(values, budgetPath)
-  if (budget['enabled'] !== true || Object.hasOwn(budget, 'spec')) return null
-  return { min: normalizeLimit(budget['minAvailable']), max: normalizeLimit(budget['maxUnavailable']) }
-}
+export const budgetEnabledPath = [...paths.podDisruptionBudget, 'enabled']
+export const minAvailablePath = [...paths.podDisruptionBudget, 'minAvailable']
+export const maxUnavailablePath = [...paths.podDisruptionBudget, 'maxUnavailable']
 
-/** The chart treats an empty limit as not set. */
-const normalizeLimit = (amount: Json | undefined): Json | undefined =>
-  amount === null || amount === '' ? undefined : amount
+/** Matches a limit that is written as a string: `2` or `50%`. */
+export const countOrPercentagePattern = /^\d+%?$/
+/** A budget in a host manifest selects the control-plane pods by this value of their `app` label. */
+export const controlPlaneAppLabel = 'vcluster'
+const firstMinorWithBudgetSetting = 31
+/** With fewer etcd members, no budget keeps the quorum. */
+const minFaultTolerantReplicas = 3
 
-/** Checks whether the chart treats a limit as set. It ignores 0. */
-export const isBudgetLimitSet = (amount: Json | undefined): boolean => amount !== undefined && amount !== 0
+export const budgetTemplate = 'loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'
+const disruptionControllerSource = 'kubernetes/kubernetes pkg/controller/disruption/disruption.go'
 
-/**
- * Converts a number or percentage to a number of pods, rounded up like in the disruption controller; null if
- * invalid.
- */
-function toPodCount(amount: Json | undefined, replicas: number): number | null {
-  if (typeof amount === 'number') return amount
-  if (typeof amount !== 'string' || !/^\d+%?$/.test(amount)) return null
-  return amount.endsWith('%') ? Math.ceil((replicas * Number(amount.slice(0, -1))) / 100) : Number(amount)
-}
-
-/** Counts the pods that the budget allows to evict at once. Returns null without a usable limit. */
-function countEvictablePods(budget: Budget, replicas: number): number | null {
-  if (isBudgetLimitSet(budget.max)) return toPodCount(budget.max, replicas)
-  if (isBudgetLimitSet(budget.min)) return replicas - (toPodCount(budget.min, replicas) ?? replicas)
-  return null
-}
+const deployedEtcdSettings = { backingStore: { etcd: { deploy: { enabled: true } } } }
+const embeddedEtcdSettings = { backingStore: { etcd: { embedded: { enabled: true } } } }
 
 export const budgetEffectRules: readonly Rule[] = [
   {
@@ -89,13 +45,18 @@ export const budgetEffectRules: readonly Rule[] = [
     hidesSameSettingFindingsOf: ['pdb-single-replica'],
     title: 'Node drains hang: empty disruption budget',
     why: 'A disruption budget without minAvailable or maxUnavailable blocks every eviction, which also stalls the cluster autoscaler.',
-    docs: [...docs, disruptionControllerSource],
+    docs: [budgetTemplate, disruptionControllerSource],
     check(context) {
-      const budget = readBudgetLimits(context)
-      if (!budget || budget.min !== undefined || budget.max !== undefined) return []
+      const limits = readBudgetLimits(context)
+      const isBudgetEmpty = limits !== null && limits.min === undefined && limits.max === undefined
+      if (!isBudgetEmpty) return []
       const message = t`The disruption budget sets neither minAvailable nor maxUnavailable, so it blocks every eviction.`
       return [
-        { paths: [enabledPath, minAvailablePath, maxUnavailablePath], message, fix: buildOneEvictionFix() },
+        {
+          paths: [budgetEnabledPath, minAvailablePath, maxUnavailablePath],
+          message,
+          fix: buildOneEvictionFix(),
+        },
       ]
     },
     examples: {
@@ -111,38 +72,18 @@ export const budgetEffectRules: readonly Rule[] = [
     title: 'Node drains can break the etcd quorum',
     why: 'With embedded etcd, each control-plane pod is an etcd member. Without a quorum, the virtual cluster stops.',
     docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],
-    check(context) {
-      const { store, controlPlaneReplicas } = context.topology
-      const budget = readBudgetLimits(context)
-      if (!budget || store !== 'embedded-etcd' || controlPlaneReplicas < 1) return []
-      const toleratedFailures = Math.floor((controlPlaneReplicas - 1) / 2)
-      const evictablePods = countEvictablePods(budget, controlPlaneReplicas)
-      if (evictablePods === null || evictablePods <= toleratedFailures) return []
-      const message = t`The disruption budget allows evicting ${evictablePods} of ${controlPlaneReplicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`
-      const limitPath = isBudgetLimitSet(budget.max) ? maxUnavailablePath : minAvailablePath
-      const oneEvictionFix = buildOneEvictionFix()
-      // With fewer than 3 members, no budget keeps the quorum.
-      const threeReplicasFix = fix.toConfirm(
-        t`Use ${3} replica${pluralSuffix(3)}`,
-        editValue.set(paths.controlPlaneReplicas, 3),
-        ...(oneEvictionFix.patch.edits ?? []),
-      )
-      return [
-        {
-          paths: [limitPath, paths.controlPlaneReplicas],
-          message,
-          fix: toleratedFailures >= 1 ? oneEvictionFix : threeReplicasFix,
-        },
-      ]
-    },
+    check: checkEvictionsKeepQuorum,
     examples: {
       bad: [
-        budgetExample({ enabled: true, maxUnavailable: 2 }, 3, embeddedEtcdSettings),
-        budgetExample({ enabled: true, minAvailable: 1 }, 3, embeddedEtcdSettings),
-        budgetExample({ enabled: true, maxUnavailable: 1 }, 1, embeddedEtcdSettings),
+        budgetExample({ enabled: true, maxUnavailable: 2 }, { storeSettings: embeddedEtcdSettings }),
+        budgetExample({ enabled: true, minAvailable: 1 }, { storeSettings: embeddedEtcdSettings }),
+        budgetExample(
+          { enabled: true, maxUnavailable: 1 },
+          { replicas: 1, storeSettings: embeddedEtcdSettings },
+        ),
       ],
       good: [
-        budgetExample({ enabled: true, maxUnavailable: 1 }, 3, embeddedEtcdSettings),
+        budgetExample({ enabled: true, maxUnavailable: 1 }, { storeSettings: embeddedEtcdSettings }),
         budgetExample({ enabled: true, maxUnavailable: 2 }),
       ],
     },
@@ -156,10 +97,12 @@ export const budgetEffectRules: readonly Rule[] = [
     docs: [disruptionControllerSource],
     check(context) {
       const { controlPlaneReplicas } = context.topology
-      const amount = readBudgetLimits(context)?.min
-      const requiredPods = isBudgetLimitSet(amount) ? toPodCount(amount, controlPlaneReplicas) : null
-      if (requiredPods === null || controlPlaneReplicas < 1 || requiredPods < controlPlaneReplicas) return []
-      const percentageText = typeof amount === 'string' && amount.endsWith('%') ? ` (${amount})` : ''
+      const minAvailable = readBudgetLimits(context)?.min
+      if (!isBudgetLimitSet(minAvailable) || controlPlaneReplicas < 1) return []
+      const requiredPods = toPodCount(minAvailable, controlPlaneReplicas)
+      if (requiredPods === null || requiredPods < controlPlaneReplicas) return []
+      const isPercentage = typeof minAvailable === 'string' && minAvailable.endsWith('%')
+      const percentageText = isPercentage ? ` (${minAvailable})` : ''
       const message = t`The disruption budget requires ${requiredPods} of ${controlPlaneReplicas} pods${percentageText}, so node drains hang.`
       return [{ paths: [minAvailablePath, paths.controlPlaneReplicas], message, fix: buildOneEvictionFix() }]
     },
@@ -168,7 +111,7 @@ export const budgetEffectRules: readonly Rule[] = [
         budgetExample({ enabled: true, minAvailable: 3 }),
         budgetExample({ enabled: true, minAvailable: '67%' }),
         budgetExample({ enabled: true, minAvailable: '100%' }),
-        budgetExample({ enabled: true, minAvailable: 1 }, 1),
+        budgetExample({ enabled: true, minAvailable: 1 }, { replicas: 1 }),
       ],
       good: [
         budgetExample({ enabled: true, minAvailable: 2 }),
@@ -181,28 +124,12 @@ export const budgetEffectRules: readonly Rule[] = [
     severity: 'info',
     title: 'Node drains can evict all replicas at once',
     why: 'A disruption budget prevents this. Charts before 0.31 have no setting for it and need a host manifest.',
-    docs,
+    docs: [budgetTemplate],
     check(context) {
-      const { topology, chartMinor, values } = context
-      // A budget may also be among the host manifests, the extra objects that the chart creates. It selects
-      // the control-plane pods by their `app` label, `vcluster`.
-      if (topology.controlPlaneReplicas < 2 || hasHostBudget(values, 'vcluster')) return []
-      const chartHasBudget = chartMinor >= 31
-      const hasBudgetSetting = chartHasBudget
-        ? read.switchAsString(values, enabledPath) === 'true'
-        : getAtPath(values, budgetPath) !== undefined
-      if (hasBudgetSetting) return []
-      const edits = chartHasBudget
-        ? [
-            editValue.set(enabledPath, true),
-            editValue.unset(minAvailablePath),
-            editValue.set(maxUnavailablePath, 1),
-          ]
-        : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster'))]
-      const message = t`The ${topology.controlPlaneReplicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
-      return [
-        { paths: [paths.controlPlaneReplicas], message, fix: fix.safe(t`Add a disruption budget`, ...edits) },
-      ]
+      const { controlPlaneReplicas } = context.topology
+      if (controlPlaneReplicas < 2 || doValuesAskForBudget(context)) return []
+      const message = t`The ${controlPlaneReplicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
+      return [{ paths: [paths.controlPlaneReplicas], message, fix: buildAddBudgetFix(context) }]
     },
     examples: {
       bad: [
@@ -237,14 +164,14 @@ export const budgetEffectRules: readonly Rule[] = [
       const message = t`With one control-plane pod, the disruption budget either blocks node drains or protects nothing.`
       return [
         {
-          paths: [enabledPath, paths.controlPlaneReplicas],
+          paths: [budgetEnabledPath, paths.controlPlaneReplicas],
           message,
-          fix: fix.safe(t`Remove the disruption budget`, editValue.unset(budgetPath)),
+          fix: fix.safe(t`Remove the disruption budget`, editValue.unset(paths.podDisruptionBudget)),
         },
       ]
     },
     examples: {
-      bad: [budgetExample({ enabled: true, maxUnavailable: 1 }, 1)],
+      bad: [budgetExample({ enabled: true, maxUnavailable: 1 }, { replicas: 1 })],
       good: [budgetExample({ enabled: true, maxUnavailable: 1 })],
     },
   },
@@ -254,13 +181,12 @@ export const budgetEffectRules: readonly Rule[] = [
     versions: { from: '0.31' },
     title: 'Node drains hang: the chart ignores a limit of 0',
     why: 'The chart treats 0 as "not set", and a disruption budget without a limit blocks every eviction.',
-    docs,
+    docs: [budgetTemplate],
     check(context) {
-      const budget = readBudgetLimits(context)
-      const zeroLimitPaths = [
-        ...(budget?.min === 0 ? [minAvailablePath] : []),
-        ...(budget?.max === 0 ? [maxUnavailablePath] : []),
-      ]
+      const limits = readBudgetLimits(context)
+      const zeroLimitPaths: string[][] = []
+      if (limits?.min === 0) zeroLimitPaths.push(minAvailablePath)
+      if (limits?.max === 0) zeroLimitPaths.push(maxUnavailablePath)
       if (zeroLimitPaths.length === 0) return []
       const names = joinNamesWithAnd(zeroLimitPaths.map((path) => path.at(-1) ?? ''))
       const message = t`With ${names} set to 0, the disruption budget blocks every eviction.`
@@ -275,3 +201,113 @@ export const budgetEffectRules: readonly Rule[] = [
     },
   },
 ]
+
+/**
+ * Returns the limits of the budget that the chart creates. Returns null if the budget is disabled, or has a
+ * `spec` key, which the schema rejects.
+ */
+export function readBudgetLimits({ values }: RuleContext): BudgetLimits | null {
+  const budget = read.object(values, paths.podDisruptionBudget)
+  if (budget['enabled'] !== true || Object.hasOwn(budget, 'spec')) return null
+  return { min: blankToUndefined(budget['minAvailable']), max: blankToUndefined(budget['maxUnavailable']) }
+}
+
+function blankToUndefined(limit: Json | undefined): Json | undefined {
+  return limit === null || limit === '' ? undefined : limit
+}
+
+/**
+ * Checks whether the chart passes a limit on to Kubernetes. The chart drops a limit of 0 like a missing one,
+ * but the rules keep the 0 so that `pdb-zero-ignored` can report it.
+ */
+export function isBudgetLimitSet(limit: Json | undefined): boolean {
+  return limit !== undefined && limit !== 0
+}
+
+/** Reports a budget that lets a drain evict more embedded etcd members than the quorum can spare. */
+function checkEvictionsKeepQuorum(context: RuleContext): readonly RawFinding[] {
+  const { store, controlPlaneReplicas } = context.topology
+  const limits = readBudgetLimits(context)
+  if (!limits || store !== 'embedded-etcd' || controlPlaneReplicas < 1) return []
+  const toleratedFailures = Math.floor((controlPlaneReplicas - 1) / 2)
+  const evictablePods = countEvictablePods(limits, controlPlaneReplicas)
+  if (evictablePods === null || evictablePods <= toleratedFailures) return []
+
+  const limitPath = isBudgetLimitSet(limits.max) ? maxUnavailablePath : minAvailablePath
+  return [
+    {
+      paths: [limitPath, paths.controlPlaneReplicas],
+      message: t`The disruption budget allows evicting ${evictablePods} of ${controlPlaneReplicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`,
+      fix: toleratedFailures >= 1 ? buildOneEvictionFix() : buildFaultTolerantFix(),
+    },
+  ]
+}
+
+/**
+ * Counts the pods that may be evicted at once. Returns null if no limit is set or maxUnavailable is invalid.
+ * An invalid minAvailable allows no eviction.
+ */
+function countEvictablePods(limits: BudgetLimits, replicas: number): number | null {
+  if (isBudgetLimitSet(limits.max)) return toPodCount(limits.max, replicas)
+  if (!isBudgetLimitSet(limits.min)) return null
+  const requiredPods = toPodCount(limits.min, replicas)
+  return requiredPods === null ? 0 : replicas - requiredPods
+}
+
+/**
+ * Converts a limit to a number of pods, rounded up as in the disruption controller: `50%` of 3 replicas are 2
+ * pods. Returns null if the limit is invalid.
+ */
+function toPodCount(limit: Json | undefined, replicas: number): number | null {
+  if (typeof limit === 'number') return limit
+  if (typeof limit !== 'string' || !countOrPercentagePattern.test(limit)) return null
+  if (!limit.endsWith('%')) return Number(limit)
+  const percentage = Number(limit.slice(0, -1))
+  return Math.ceil((replicas * percentage) / 100)
+}
+
+/** Checks whether the user has configured a budget, in the chart's setting or in a host manifest. */
+function doValuesAskForBudget({ values, chartMinor }: RuleContext): boolean {
+  if (hasHostBudget(values, controlPlaneAppLabel)) return true
+  if (chartMinor >= firstMinorWithBudgetSetting)
+    return read.switchAsString(values, budgetEnabledPath) === 'true'
+  // Older charts reject the setting. The rule `pdb-unsupported` reports that, so one finding is enough.
+  return getAtPath(values, paths.podDisruptionBudget) !== undefined
+}
+
+function buildAddBudgetFix({ values, chartMinor }: RuleContext): Fix {
+  const title = t`Add a disruption budget`
+  if (chartMinor >= firstMinorWithBudgetSetting) {
+    return fix.safe(title, editValue.set(budgetEnabledPath, true), ...buildMaxUnavailableOneEdits())
+  }
+  const manifest = buildDisruptionBudgetManifest(controlPlaneAppLabel)
+  return fix.safe(title, buildAddHostManifestEdit(values, manifest))
+}
+
+export function buildOneEvictionFix(): Fix {
+  return fix.safe(t`Allow one eviction at a time`, ...buildMaxUnavailableOneEdits())
+}
+
+/** Builds a fix that adds replicas until etcd can spare one, and allows one eviction at a time. */
+function buildFaultTolerantFix(): Fix {
+  return fix.toConfirm(
+    t`Use ${minFaultTolerantReplicas} replica${pluralSuffix(minFaultTolerantReplicas)}`,
+    editValue.set(paths.controlPlaneReplicas, minFaultTolerantReplicas),
+    ...buildMaxUnavailableOneEdits(),
+  )
+}
+
+function buildMaxUnavailableOneEdits(): readonly Edit[] {
+  return [editValue.unset(minAvailablePath), editValue.set(maxUnavailablePath, 1)]
+}
+
+export function budgetExample(
+  podDisruptionBudget: JsonObject,
+  {
+    replicas = 3,
+    storeSettings = deployedEtcdSettings,
+  }: { replicas?: number; storeSettings?: JsonObject } = {},
+): RuleExample {
+  const statefulSet = { highAvailability: { replicas } }
+  return ruleExample.controlPlane({ ...storeSettings, statefulSet, advanced: { podDisruptionBudget } })
+}

@@ -8,34 +8,25 @@ import { runsPods, corednsExample } from '../dns/coredns.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { buildKeepApartFix, buildScaleUpEdits } from '../scheduling/keep-apart.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { survivesNodeFailure, describeNodeSharing } from '../scheduling/worst-placement.ts'
 
 // These rules check that DNS in the virtual cluster survives a failed node: CoreDNS needs several pods, on
 // different nodes.
 
-const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx']
+const corednsManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx'
 
-const findCorednsWorkload = (context: RuleContext): WorkloadWithPaths | undefined =>
-  listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
-
-const threeReplicaSettings = {
+// The examples share these settings.
+const threeReplicaControlPlane = {
   backingStore: { etcd: { deploy: { enabled: true } } },
   statefulSet: { highAvailability: { replicas: 3 } },
 }
-const spreadExample = (replicas: number, ...constraints: readonly JsonObject[]): RuleExample =>
-  corednsExample({
-    deployment: {
-      replicas,
-      topologySpreadConstraints: constraints.map((constraintFields) => ({
-        maxSkew: 1,
-        topologyKey: 'kubernetes.io/hostname',
-        whenUnsatisfiable: 'DoNotSchedule',
-        labelSelector: { matchExpressions: [{ key: 'k8s-app', operator: 'Exists' }] },
-        ...constraintFields,
-      })),
-    },
-  })
+const strictSpread = {
+  maxSkew: 1,
+  topologyKey: 'kubernetes.io/hostname',
+  whenUnsatisfiable: 'DoNotSchedule',
+  labelSelector: { matchExpressions: [{ key: 'k8s-app', operator: 'Exists' }] },
+}
 
 export const corednsReplicaRules: readonly Rule[] = [
   {
@@ -43,38 +34,39 @@ export const corednsReplicaRules: readonly Rule[] = [
     severity: 'warning',
     title: 'No anti-affinity for CoreDNS',
     why: 'If all CoreDNS pods run on one node, DNS fails with it. Your topologySpreadConstraints replace the default one, which keeps them apart.',
-    docs,
+    docs: [corednsManual],
     check(context) {
-      const { values, cluster, topology } = context
-      const workload = findCorednsWorkload(context)
-      // This also skips private nodes, because we know nothing about the nodes that CoreDNS runs on there.
-      if (!workload || getDnsLocation(values) !== 'pods' || survivesNodeFailure(context, workload)) return []
-      const isSingleNodeSetup = cluster.nodes === 1 && topology.controlPlaneReplicas <= 1
+      const coredns = findCorednsWorkload(context)
+      // On private nodes, CoreDNS has no pods in the host cluster, and we know nothing about its nodes.
+      const hasPodsInHostCluster = getDnsLocation(context.values) === 'pods'
+      if (!coredns || !hasPodsInHostCluster) return []
+      if (survivesNodeFailure(context, coredns)) return []
+      const titleField = chooseSharedNodeTitle(coredns)
       return [
         {
-          // `workload.scheduling` is the path of the map with the scheduling settings.
-          paths: [[...workload.schedulingPath, 'topologySpreadConstraints'], paths.corednsReplicas],
-          ...chooseSharedNodeTitle(workload),
-          message: describeNodeSharing(context, workload),
-          fix: isSingleNodeSetup
-            ? fix.toConfirm(t`Use 1 CoreDNS replica`, editValue.set(paths.corednsReplicas, 1))
-            : buildKeepApartFix(context, workload),
+          paths: [[...coredns.schedulingPath, 'topologySpreadConstraints'], paths.corednsReplicas],
+          ...titleField,
+          message: describeNodeSharing(context, coredns),
+          fix: buildSharedNodeFix(context, coredns),
         },
       ]
     },
     examples: {
       bad: [
-        spreadExample(2),
-        spreadExample(2, { whenUnsatisfiable: 'ScheduleAnyway' }),
-        spreadExample(2, { maxSkew: 2 }),
-        { ...spreadExample(3), cluster: { nodes: 2 } },
-        { ...spreadExample(2, {}), cluster: { nodes: 1 } },
+        spreadExample({ replicas: 2, constraints: [] }),
+        spreadExample({
+          replicas: 2,
+          constraints: [{ ...strictSpread, whenUnsatisfiable: 'ScheduleAnyway' }],
+        }),
+        spreadExample({ replicas: 2, constraints: [{ ...strictSpread, maxSkew: 2 }] }),
+        { ...spreadExample({ replicas: 3, constraints: [] }), cluster: { nodes: 2 } },
+        { ...spreadExample({ replicas: 2, constraints: [strictSpread] }), cluster: { nodes: 1 } },
       ],
       good: [
-        spreadExample(1),
+        spreadExample({ replicas: 1, constraints: [] }),
         corednsExample({ deployment: { replicas: 2 } }),
-        spreadExample(3, { maxSkew: 2 }),
-        { ...spreadExample(3, {}), cluster: { nodes: 2 } },
+        spreadExample({ replicas: 3, constraints: [{ ...strictSpread, maxSkew: 2 }] }),
+        { ...spreadExample({ replicas: 3, constraints: [strictSpread] }), cluster: { nodes: 2 } },
       ],
     },
   },
@@ -83,34 +75,61 @@ export const corednsReplicaRules: readonly Rule[] = [
     severity: 'warning',
     title: 'DNS depends on a single pod',
     why: 'The control plane survives the loss of a pod, but DNS is down until CoreDNS restarts.',
-    docs,
+    docs: [corednsManual],
     check(context) {
-      const { values, topology } = context
-      const workload = findCorednsWorkload(context)
-      if (workload?.replicas !== 1 || topology.controlPlaneReplicas <= 1 || !runsPods(values)) return []
-      const edits = buildScaleUpEdits(context, workload, 2)
-      return [
-        {
-          paths: [paths.corednsReplicas, paths.controlPlaneReplicas],
-          message: t`There are ${topology.controlPlaneReplicas} control-plane replicas, but only one CoreDNS pod.`,
-          ...(edits && { fix: fix.safe(t`Use 2 CoreDNS replicas`, ...edits) }),
-        },
-      ]
+      const { controlPlaneReplicas } = context.topology
+      const coredns = findCorednsWorkload(context)
+      if (coredns?.replicas !== 1 || controlPlaneReplicas <= 1) return []
+      // If tenants cannot run pods, nothing uses the DNS of the virtual cluster.
+      const canTenantsRunPods = runsPods(context.values)
+      if (!canTenantsRunPods) return []
+
+      const finding = {
+        paths: [paths.corednsReplicas, paths.controlPlaneReplicas],
+        message: t`There are ${controlPlaneReplicas} control-plane replicas, but only one CoreDNS pod.`,
+      }
+      const secondPodEdits = buildScaleUpEdits(context, coredns, 2)
+      const lacksSecondNode = secondPodEdits === null
+      if (lacksSecondNode) return [finding]
+      return [{ ...finding, fix: fix.safe(t`Use 2 CoreDNS replicas`, ...secondPodEdits) }]
     },
     examples: {
       bad: [
-        ruleExample.controlPlane(threeReplicaSettings),
+        ruleExample.controlPlane(threeReplicaControlPlane),
         ruleExample.controlPlane({
-          ...threeReplicaSettings,
+          ...threeReplicaControlPlane,
           statefulSet: { highAvailability: { replicas: 2 } },
         }),
-        corednsExample({ deployment: { topologySpreadConstraints: [] } }, threeReplicaSettings),
+        corednsExample({ deployment: { topologySpreadConstraints: [] } }, threeReplicaControlPlane),
       ],
       good: [
-        corednsExample({ deployment: { replicas: 2 } }, threeReplicaSettings),
-        corednsExample({ embedded: true }, threeReplicaSettings),
+        corednsExample({ deployment: { replicas: 2 } }, threeReplicaControlPlane),
+        corednsExample({ embedded: true }, threeReplicaControlPlane),
         {},
       ],
     },
   },
 ]
+
+function findCorednsWorkload(context: RuleContext): WorkloadWithPaths | undefined {
+  return listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
+}
+
+/**
+ * Builds a fix that keeps the CoreDNS pods apart, or that keeps only one pod if all runs on a single node.
+ */
+function buildSharedNodeFix(context: RuleContext, coredns: WorkloadWithPaths): Fix {
+  const isSingleNodeSetup = context.cluster.nodes === 1 && context.topology.controlPlaneReplicas <= 1
+  if (!isSingleNodeSetup) return buildKeepApartFix(context, coredns)
+  return fix.toConfirm(t`Use 1 CoreDNS replica`, editValue.set(paths.corednsReplicas, 1))
+}
+
+function spreadExample({
+  replicas,
+  constraints,
+}: {
+  replicas: number
+  constraints: readonly JsonObject[]
+}): RuleExample {
+  return corednsExample({ deployment: { replicas, topologySpreadConstraints: constraints } })
+}

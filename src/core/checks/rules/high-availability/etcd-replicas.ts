@@ -8,59 +8,19 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
 
 // These rules check the number of etcd members. Embedded etcd has one member in each control-plane pod, while
-// deployed etcd has its own StatefulSet. `deployed` in the context is something else: the virtual cluster
-// that already runs, or null for a new one.
+// deployed etcd has its own StatefulSet.
 
-const docs = [
-  'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx',
-]
-const replicasPath = paths.controlPlaneReplicas
-
-const embeddedEtcdExample = (replicas: number, cluster: RuleExample['cluster'] = {}): RuleExample => ({
-  ...ruleExample.storeAndStatefulSet(
-    { etcd: { embedded: { enabled: true } } },
-    { highAvailability: { replicas } },
-  ),
-  cluster,
-})
-
-/** An even number of members tolerates as many failures as one less. */
-function describeEvenMemberCount(members: number): string {
-  if (members === 2) return t`2 members need a quorum of 2, so etcd stops if either one fails.`
-  return members === 4
-    ? t`4 members survive one failure, the same as 3.`
-    : t`${members} members survive ${members / 2 - 1} failures, the same as ${members - 1}.`
+interface MemberCounts {
+  /** The number of members in the values that are checked. */
+  readonly members: number
+  /** The number of members that run now. It is 0 for a new virtual cluster. */
+  readonly runningMembers: number
 }
 
-/**
- * Suggests odd numbers of members instead of an even one, the best first. One member less tolerates as many
- * failures, so it is preferred, except with 2 members, which were meant to tolerate a failure. A lower number
- * is left out if it would remove running members, which takes extra steps in etcd. A higher one is left out
- * if there is no node for it.
- */
-function suggestOddMemberCounts(
-  { cluster: { nodes }, host }: RuleContext,
-  members: number,
-  runningMembers = 0,
-): readonly number[] {
-  const fewer = runningMembers < members ? [members - 1] : []
-  const isNodeCountFixed = nodes !== null && !hasNodesOnDemand(host)
-  const more = !isNodeCountFixed || nodes > members ? [members + 1] : []
-  if (members !== 2) return [...fewer, ...more]
-  return more.length > 0 ? more : fewer
-}
-
-/** Builds a fix for each count. The first is the main fix, and the others are alternatives. */
-const buildCountFixes = (
-  counts: readonly number[],
-  buildFix: (count: number) => Fix,
-): Pick<RawFinding, 'fix' | 'alternatives'> => {
-  const [first, ...alternatives] = counts.map((count) => ({
-    ...buildFix(count),
-    shortTitle: t`Use ${count}`,
-  }))
-  return { ...(first && { fix: first }), alternatives }
-}
+const embeddedEtcdManual =
+  'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx'
+const etcdFaq = 'etcd-io/website content/en/docs/v3.6/faq.md'
+const maxRecommendedMembers = 7
 
 export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
@@ -69,27 +29,15 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Even number of etcd members',
     why: 'With embedded etcd, each control-plane pod is a member. A fourth one raises the quorum from 2 to 3, so still only one may fail.',
-    docs,
+    docs: [embeddedEtcdManual],
     check(context) {
-      const { store, controlPlaneReplicas } = context.topology
-      if (store !== 'embedded-etcd' || controlPlaneReplicas < 2 || controlPlaneReplicas % 2 !== 0) return []
+      const { store, controlPlaneReplicas: members } = context.topology
+      if (store !== 'embedded-etcd' || !isEvenMemberCount(members)) return []
+      const runningMembers = context.runningCluster?.topology.controlPlaneReplicas ?? 0
+      const suggestedCounts = suggestOddMemberCounts(context, { members, runningMembers })
+      const fixFields = buildFixPerCount(suggestedCounts, buildEmbeddedMembersFix)
       return [
-        {
-          paths: [replicasPath],
-          message: describeEvenMemberCount(controlPlaneReplicas),
-          ...buildCountFixes(
-            suggestOddMemberCounts(
-              context,
-              controlPlaneReplicas,
-              context.runningCluster?.topology.controlPlaneReplicas,
-            ),
-            (count) =>
-              fix.safe(
-                count === 1 ? t`Use 1 replica` : t`Use ${count} replicas`,
-                editValue.set(replicasPath, count),
-              ),
-          ),
-        },
+        { paths: [paths.controlPlaneReplicas], message: describeEvenMemberCount(members), ...fixFields },
       ]
     },
     examples: {
@@ -113,15 +61,12 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
     title: 'Install one replica first, then scale',
     why: 'All members start at the same time, and each may form its own etcd cluster.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'],
-    check: ({ topology, runningCluster }) =>
-      topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1 && !runningCluster
-        ? [
-            {
-              paths: [replicasPath],
-              message: t`${topology.controlPlaneReplicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`,
-            },
-          ]
-        : [],
+    check({ topology, runningCluster }) {
+      const hasSeveralMembers = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1
+      if (!hasSeveralMembers || runningCluster) return []
+      const message = t`${topology.controlPlaneReplicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`
+      return [{ paths: [paths.controlPlaneReplicas], message }]
+    },
     examples: {
       bad: [embeddedEtcdExample(3), embeddedEtcdExample(2)],
       good: [
@@ -138,49 +83,25 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Only one etcd member',
     why: 'If its pod fails, the virtual cluster stops. You can scale to 3 members later without losing data.',
-    docs,
-    check: ({ topology, cluster }) =>
-      topology.store === 'embedded-etcd' &&
-      topology.controlPlaneReplicas === 1 &&
-      cluster.intent !== 'development'
-        ? [
-            {
-              paths: [replicasPath],
-              message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
-              // Several replicas cannot share a single data volume.
-              ...(topology.dataVolumeKind === 'volume'
-                ? {}
-                : { fix: fix.safe(t`Use 3 replicas`, editValue.set(replicasPath, 3)) }),
-            },
-          ]
-        : [],
+    docs: [embeddedEtcdManual],
+    check({ topology, cluster }) {
+      const hasSingleMember = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas === 1
+      if (!hasSingleMember || cluster.intent === 'development') return []
+      const finding = {
+        paths: [paths.controlPlaneReplicas],
+        message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
+      }
+      // Several replicas cannot share a single data volume.
+      const hasSingleDataVolume = topology.dataVolumeKind === 'volume'
+      if (hasSingleDataVolume) return [finding]
+      return [{ ...finding, fix: fix.safe(t`Use 3 replicas`, editValue.set(paths.controlPlaneReplicas, 3)) }]
+    },
     examples: {
       bad: [embeddedEtcdExample(1, { intent: 'production' })],
       good: [embeddedEtcdExample(1), embeddedEtcdExample(3, { intent: 'production' })],
     },
   },
 ]
-
-const membersPath = paths.etcdReplicas
-const etcdFaq = 'etcd-io/website content/en/docs/v3.6/faq.md'
-
-const buildMemberCountFix = (replicas: number) =>
-  fix.safe(t`Use ${replicas} etcd member${pluralSuffix(replicas)}`, editValue.set(membersPath, replicas))
-
-/** Three members survive a failure only on different nodes, and a drain only with a disruption budget. */
-function buildThreeMembersFix(context: RuleContext): Fix {
-  const etcd = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
-  const edits = etcd && buildScaleUpEdits(context, etcd, 3)
-  return edits ? fix.toConfirm(buildMemberCountFix(3).title, ...edits) : buildMemberCountFix(3)
-}
-
-function deployedEtcdExample(replicas: number, controlPlaneReplicas = 1): RuleExample {
-  const deploy = { enabled: true, statefulSet: { highAvailability: { replicas } } }
-  return ruleExample.storeAndStatefulSet(
-    { etcd: { deploy } },
-    { highAvailability: { replicas: controlPlaneReplicas } },
-  )
-}
 
 export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
@@ -192,19 +113,15 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
     docs: [etcdFaq],
     check(context) {
       const { store, etcdReplicas: members } = context.topology
-      if (store !== 'deployed-etcd' || members < 2 || members % 2 !== 0) return []
-      const counts = suggestOddMemberCounts(context, members, context.runningCluster?.topology.etcdReplicas)
-      return [
-        {
-          paths: [membersPath],
-          message: describeEvenMemberCount(members),
-          ...buildCountFixes(counts, buildMemberCountFix),
-        },
-      ]
+      if (store !== 'deployed-etcd' || !isEvenMemberCount(members)) return []
+      const runningMembers = context.runningCluster?.topology.etcdReplicas ?? 0
+      const suggestedCounts = suggestOddMemberCounts(context, { members, runningMembers })
+      const fixFields = buildFixPerCount(suggestedCounts, buildDeployedMembersFix)
+      return [{ paths: [paths.etcdReplicas], message: describeEvenMemberCount(members), ...fixFields }]
     },
     examples: {
-      bad: [deployedEtcdExample(2), deployedEtcdExample(4)],
-      good: [deployedEtcdExample(3), deployedEtcdExample(1)],
+      bad: [deployedEtcdExample({ members: 2 }), deployedEtcdExample({ members: 4 })],
+      good: [deployedEtcdExample({ members: 3 }), deployedEtcdExample({ members: 1 })],
     },
   },
   {
@@ -214,19 +131,15 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
     title: 'Too many etcd members',
     why: 'Every write waits for a quorum. Five members are usually enough.',
     docs: [etcdFaq, 'loft-sh/vcluster pkg/setup/initialize.go@v0.24.2'],
-    check: ({ topology }) =>
-      topology.store === 'deployed-etcd' && topology.etcdReplicas > 7
-        ? [
-            {
-              paths: [membersPath],
-              message: t`${topology.etcdReplicas} etcd members slow down writes: etcd recommends 7 at most.`,
-              fix: buildMemberCountFix(5),
-            },
-          ]
-        : [],
+    check({ topology }) {
+      const { store, etcdReplicas: members } = topology
+      if (store !== 'deployed-etcd' || members <= maxRecommendedMembers) return []
+      const message = t`${members} etcd members slow down writes: etcd recommends 7 at most.`
+      return [{ paths: [paths.etcdReplicas], message, fix: buildDeployedMembersFix(5) }]
+    },
     examples: {
-      bad: [deployedEtcdExample(9), deployedEtcdExample(8)],
-      good: [deployedEtcdExample(7)],
+      bad: [deployedEtcdExample({ members: 9 }), deployedEtcdExample({ members: 8 })],
+      good: [deployedEtcdExample({ members: 7 })],
     },
   },
   {
@@ -240,25 +153,121 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
       const { topology, cluster, runningCluster } = context
       const { store, etcdReplicas: members, controlPlaneReplicas } = topology
       if (store !== 'deployed-etcd' || members !== 1) return []
-      if (controlPlaneReplicas <= 1 && cluster.intent === 'development') return []
-      return [
-        {
-          paths: controlPlaneReplicas > 1 ? [membersPath, paths.controlPlaneReplicas] : [membersPath],
-          message:
-            controlPlaneReplicas > 1
-              ? t`${controlPlaneReplicas} control-plane replicas depend on one etcd member.`
-              : t`Everything depends on one etcd member.`,
-          ...(runningCluster ? {} : { fix: buildThreeMembersFix(context) }),
-        },
-      ]
+      const isSmallDevCluster = controlPlaneReplicas <= 1 && cluster.intent === 'development'
+      if (isSmallDevCluster) return []
+      const finding = reportSingleMember(controlPlaneReplicas)
+      if (runningCluster) return [finding]
+      return [{ ...finding, fix: buildThreeMembersFix(context) }]
     },
     examples: {
       bad: [
-        deployedEtcdExample(1, 3),
-        { ...deployedEtcdExample(1), cluster: { intent: 'production' } },
-        deployedEtcdExample(1, 2),
+        deployedEtcdExample({ members: 1, controlPlaneReplicas: 3 }),
+        { ...deployedEtcdExample({ members: 1 }), cluster: { intent: 'production' } },
+        deployedEtcdExample({ members: 1, controlPlaneReplicas: 2 }),
       ],
-      good: [deployedEtcdExample(3, 3), deployedEtcdExample(1)],
+      good: [
+        deployedEtcdExample({ members: 3, controlPlaneReplicas: 3 }),
+        deployedEtcdExample({ members: 1 }),
+      ],
     },
   },
 ]
+
+function isEvenMemberCount(members: number): boolean {
+  return members >= 2 && members % 2 === 0
+}
+
+/** Explains that an even number of members tolerates no more failures than one member less. */
+function describeEvenMemberCount(members: number): string {
+  if (members === 2) return t`2 members need a quorum of 2, so etcd stops if either one fails.`
+  if (members === 4) return t`4 members survive one failure, the same as 3.`
+  return t`${members} members survive ${members / 2 - 1} failures, the same as ${members - 1}.`
+}
+
+/**
+ * Suggests odd numbers of members instead of an even one, the best first: `[3, 5]` for 4, and `[3]` for 2.
+ */
+function suggestOddMemberCounts(
+  { cluster, host }: RuleContext,
+  { members, runningMembers }: MemberCounts,
+): readonly number[] {
+  // Removing a running member takes extra steps in etcd.
+  const canRemoveMember = runningMembers < members
+  const canAddMember = cluster.nodes === null || hasNodesOnDemand(host) || cluster.nodes > members
+  // Two members were meant to tolerate a failure, so a single member is only the last resort.
+  if (members === 2 && canAddMember) return [members + 1]
+
+  // One member less tolerates as many failures, so it comes first.
+  const counts: number[] = []
+  if (canRemoveMember) counts.push(members - 1)
+  if (canAddMember) counts.push(members + 1)
+  return counts
+}
+
+/** Builds a fix for each member count. The first is the main fix, and the rest are alternatives. */
+function buildFixPerCount(
+  counts: readonly number[],
+  buildFix: (members: number) => Fix,
+): Pick<RawFinding, 'fix' | 'alternatives'> {
+  const [mainFix, ...alternatives] = counts.map((count) => ({
+    ...buildFix(count),
+    shortTitle: t`Use ${count}`,
+  }))
+  return mainFix ? { fix: mainFix, alternatives } : { alternatives }
+}
+
+function buildEmbeddedMembersFix(members: number): Fix {
+  const title = members === 1 ? t`Use 1 replica` : t`Use ${members} replicas`
+  return fix.safe(title, editValue.set(paths.controlPlaneReplicas, members))
+}
+
+function buildDeployedMembersFix(members: number): Fix {
+  return fix.safe(formatMembersFixTitle(members), editValue.set(paths.etcdReplicas, members))
+}
+
+/**
+ * Builds a fix that scales deployed etcd to three members. If there are enough nodes, the fix also keeps the
+ * members apart and adds a disruption budget, so that they survive a failed node and a drain.
+ */
+function buildThreeMembersFix(context: RuleContext): Fix {
+  const etcd = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
+  const scaleUpEdits = etcd ? buildScaleUpEdits(context, etcd, 3) : null
+  if (!scaleUpEdits) return buildDeployedMembersFix(3)
+  return fix.toConfirm(formatMembersFixTitle(3), ...scaleUpEdits)
+}
+
+function formatMembersFixTitle(members: number): string {
+  return t`Use ${members} etcd member${pluralSuffix(members)}`
+}
+
+function reportSingleMember(controlPlaneReplicas: number): RawFinding {
+  if (controlPlaneReplicas <= 1) {
+    return { paths: [paths.etcdReplicas], message: t`Everything depends on one etcd member.` }
+  }
+  return {
+    paths: [paths.etcdReplicas, paths.controlPlaneReplicas],
+    message: t`${controlPlaneReplicas} control-plane replicas depend on one etcd member.`,
+  }
+}
+
+function embeddedEtcdExample(members: number, cluster: RuleExample['cluster'] = {}): RuleExample {
+  const backingStore = { etcd: { embedded: { enabled: true } } }
+  return {
+    ...ruleExample.storeAndStatefulSet(backingStore, { highAvailability: { replicas: members } }),
+    cluster,
+  }
+}
+
+function deployedEtcdExample({
+  members,
+  controlPlaneReplicas = 1,
+}: {
+  members: number
+  controlPlaneReplicas?: number
+}): RuleExample {
+  const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: members } } }
+  return ruleExample.storeAndStatefulSet(
+    { etcd: { deploy } },
+    { highAvailability: { replicas: controlPlaneReplicas } },
+  )
+}

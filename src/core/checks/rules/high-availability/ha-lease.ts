@@ -4,51 +4,38 @@ import { estimateLeaderFailoverSeconds } from '../../../chart/facts/failure-time
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
+import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // Several control-plane replicas elect a leader through a Lease. These rules check the three timings of that
 // election: the lease duration, the renew deadline and the retry period. Each rule skips the cases that
 // another one reports, such as a timing below 1 second.
 
-const {
-  leaseDuration: leaseDurationPath,
-  renewDeadline: renewDeadlinePath,
-  retryPeriod: retryPeriodPath,
-} = paths
-const timingPaths: readonly Path[] = [leaseDurationPath, renewDeadlinePath, retryPeriodPath]
-const docs = [
+/** The timings of the leader election, in seconds. */
+interface Timings {
+  readonly leaseDuration: number
+  readonly renewDeadline: number
+  readonly retryPeriod: number
+}
+
+const timingNames = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
+const timingPaths: readonly Path[] = timingNames.map((name) => paths[name])
+
+const chartDefaultTimings: Timings = { leaseDuration: 60, renewDeadline: 40, retryPeriod: 15 }
+const fastFailoverTimings: Timings = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
+/** Fixes keep the ratio between lease duration and renew deadline that the chart defaults have. */
+const leaseToDeadlineRatio = 1.5
+const minAdvisedLeaseSeconds = 10
+const maxAdvisedLeaseSeconds = 120
+const minAdvisedSlackSeconds = 2
+
+/** Matches seconds that are written as a string: `60` or `60s`. */
+const secondsPattern = /^(?<seconds>\d{1,5})\s*s?$/
+const maxShownValueLength = 40
+const leaderElectionSources = [
   'kubernetes/client-go tools/leaderelection/leaderelection.go',
   'loft-sh/vcluster pkg/leaderelection@v0.36.1',
 ]
-
-/** Returns the three timings in seconds. Like the control plane, it reads null as 0. */
-function readTimings(values: JsonObject): { lease: number; renew: number; retry: number } {
-  const [lease = 0, renew = 0, retry = 0] = timingPaths.map((path) => read.number(values, path) ?? 0)
-  return { lease, renew, retry }
-}
-
-const buildTimingsFix = (lease: number, renew: number, retry: number) =>
-  fix.safe(
-    t`Use ${lease} / ${renew} / ${retry} seconds`,
-    editValue.set(leaseDurationPath, lease),
-    editValue.set(renewDeadlinePath, renew),
-    editValue.set(retryPeriodPath, retry),
-  )
-
-function timingsExample(timings: JsonObject, replicas = 3): RuleExample {
-  const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
-  return ruleExample.storeAndStatefulSet({ etcd: { deploy } }, { highAvailability: { replicas, ...timings } })
-}
-const buildTimings = (lease: number, renew: number, retry: number): JsonObject => ({
-  leaseDuration: lease,
-  renewDeadline: renew,
-  retryPeriod: retry,
-})
-
-/** The chart defaults, in the order of `timingPaths`. */
-const defaultSeconds = [60, 40, 15] as const
-const maxShownValueLength = 40
 
 export const leaderElectionRules: readonly Rule[] = [
   {
@@ -56,33 +43,19 @@ export const leaderElectionRules: readonly Rule[] = [
     severity: 'error',
     title: 'Leader lease is too short',
     why: 'The leader must be able to renew its lease before it expires. Otherwise every replica exits at startup.',
-    docs,
-    check({ values, topology }) {
-      const { lease, renew } = readTimings(values)
-      if (topology.controlPlaneReplicas <= 1 || lease > renew || lease < 1 || renew < 1) return []
-      const longerLease = Math.ceil(renew * 1.5)
-      return [
-        {
-          paths: [leaseDurationPath, renewDeadlinePath],
-          message: t`leaseDuration (${lease} s) must be longer than renewDeadline (${renew} s).`,
-          fix: fix.safe(
-            t`Use a lease of ${longerLease} seconds`,
-            editValue.set(leaseDurationPath, longerLease),
-          ),
-        },
-      ]
-    },
+    docs: leaderElectionSources,
+    check: checkLeaseOutlastsDeadline,
     examples: {
       bad: [
-        timingsExample(buildTimings(40, 40, 15)),
-        timingsExample({ leaseDuration: 30 }),
-        timingsExample(buildTimings(1, 1, 1), 2),
+        electionExample({ leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        electionExample({ leaseDuration: 30 }),
+        electionExample({ replicas: 2, leaseDuration: 1, renewDeadline: 1, retryPeriod: 1 }),
       ],
       good: [
-        timingsExample(buildTimings(15, 10, 2)),
-        timingsExample({}),
-        timingsExample(buildTimings(40, 40, 15), 1),
-        timingsExample(buildTimings(41, 40, 15)),
+        electionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
+        electionExample({}),
+        electionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        electionExample({ leaseDuration: 41, renewDeadline: 40, retryPeriod: 15 }),
       ],
     },
   },
@@ -91,7 +64,7 @@ export const leaderElectionRules: readonly Rule[] = [
     severity: 'error',
     title: 'Leader election time below 1 second',
     why: 'All three times must be at least 1 second, or every replica exits at startup. A time set to null counts as 0.',
-    docs,
+    docs: leaderElectionSources,
     check({ values, topology }) {
       if (topology.controlPlaneReplicas <= 1) return []
       const invalidPaths = timingPaths.filter((path) => {
@@ -100,21 +73,20 @@ export const leaderElectionRules: readonly Rule[] = [
       })
       if (invalidPaths.length === 0) return []
       const names = invalidPaths.map((path) => path.at(-1)).join(', ')
-      return [
-        {
-          paths: invalidPaths,
-          message: t`${names} must be at least 1 second.`,
-          fix: buildTimingsFix(...defaultSeconds),
-        },
-      ]
+      const message = t`${names} must be at least 1 second.`
+      return [{ paths: invalidPaths, message, fix: buildTimingsFix(chartDefaultTimings) }]
     },
     examples: {
       bad: [
-        timingsExample({ retryPeriod: 0 }),
-        timingsExample({ leaseDuration: null }),
-        timingsExample({ retryPeriod: 0 }, 2),
+        electionExample({ retryPeriod: 0 }),
+        electionExample({ leaseDuration: null }),
+        electionExample({ replicas: 2, retryPeriod: 0 }),
       ],
-      good: [timingsExample({}), timingsExample({ retryPeriod: 1 }), timingsExample({ retryPeriod: 0 }, 1)],
+      good: [
+        electionExample({}),
+        electionExample({ retryPeriod: 1 }),
+        electionExample({ replicas: 1, retryPeriod: 0 }),
+      ],
     },
   },
   {
@@ -122,20 +94,23 @@ export const leaderElectionRules: readonly Rule[] = [
     severity: 'info',
     title: 'Leader failover takes minutes',
     why: 'The other replicas wait until the lease of the failed leader expires. Until then, nothing is synced.',
-    docs,
+    docs: leaderElectionSources,
     check({ values, topology }) {
-      const { lease, retry } = readTimings(values)
-      if (topology.controlPlaneReplicas <= 1 || lease <= 120) return []
-      const [, longestFailoverSeconds] = estimateLeaderFailoverSeconds({ duration: lease, retry })
+      const { leaseDuration, retryPeriod } = readTimings(values)
+      if (topology.controlPlaneReplicas <= 1 || leaseDuration <= maxAdvisedLeaseSeconds) return []
+      const [, longestFailoverSeconds] = estimateLeaderFailoverSeconds({
+        duration: leaseDuration,
+        retry: retryPeriod,
+      })
       const message = t`If the leader fails, another replica may take over only after ${longestFailoverSeconds} seconds.`
-      return [{ paths: [leaseDurationPath], message, fix: buildTimingsFix(15, 10, 2) }]
+      return [{ paths: [paths.leaseDuration], message, fix: buildTimingsFix(fastFailoverTimings) }]
     },
     examples: {
-      bad: [timingsExample({ leaseDuration: 300 }), timingsExample({ leaseDuration: 121 }, 2)],
+      bad: [electionExample({ leaseDuration: 300 }), electionExample({ replicas: 2, leaseDuration: 121 })],
       good: [
-        timingsExample({}),
-        timingsExample({ leaseDuration: 120 }),
-        timingsExample({ leaseDuration: 121 }, 1),
+        electionExample({}),
+        electionExample({ leaseDuration: 120 }),
+        electionExample({ replicas: 1, leaseDuration: 121 }),
       ],
     },
   },
@@ -144,38 +119,22 @@ export const leaderElectionRules: readonly Rule[] = [
     severity: 'warning',
     title: 'A slow host API server can restart the controllers',
     why: 'A leader that cannot renew its lease in time exits. With so little room, one slow answer is enough.',
-    docs,
-    check({ values, topology }) {
-      const { lease, renew, retry } = readTimings(values)
-      // This is renew - 1.2 * retry, computed without rounding errors.
-      const slackSeconds = (10 * renew - 12 * retry) / 10
-      const areTimingsValid = renew >= 1 && retry >= 1 && slackSeconds > 0 && lease > renew
-      if (topology.controlPlaneReplicas <= 1 || !areTimingsValid) return []
-      if (lease >= 10 && slackSeconds >= 2) return []
-      const isShort = lease < 10
-      const message = isShort
-        ? t`A lease of ${lease} seconds can expire during a brief slowdown of the host API server.`
-        : t`renewDeadline (${renew} s) leaves only ${slackSeconds} s beyond 1.2 times retryPeriod (${retry} s).`
-      const causePaths = [
-        ...(isShort ? [leaseDurationPath] : []),
-        ...(slackSeconds < 2 ? [renewDeadlinePath, retryPeriodPath] : []),
-      ]
-      return [{ paths: causePaths, message, fix: buildTimingsFix(...defaultSeconds) }]
-    },
+    docs: leaderElectionSources,
+    check: checkRoomForSlowAnswers,
     examples: {
       bad: [
-        timingsExample(buildTimings(60, 19, 15)),
-        timingsExample(buildTimings(8, 6, 2)),
-        timingsExample(buildTimings(9, 8, 5), 2),
-        timingsExample(buildTimings(10, 3, 1)),
+        electionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
+        electionExample({ leaseDuration: 8, renewDeadline: 6, retryPeriod: 2 }),
+        electionExample({ replicas: 2, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        electionExample({ leaseDuration: 10, renewDeadline: 3, retryPeriod: 1 }),
       ],
       good: [
-        timingsExample(buildTimings(15, 10, 2)),
-        timingsExample({}),
-        timingsExample(buildTimings(10, 8, 5)),
-        timingsExample(buildTimings(9, 8, 5), 1),
-        timingsExample(buildTimings(60, 18, 15)),
-        timingsExample(buildTimings(8, 8, 2)),
+        electionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
+        electionExample({}),
+        electionExample({ leaseDuration: 10, renewDeadline: 8, retryPeriod: 5 }),
+        electionExample({ replicas: 1, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        electionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        electionExample({ leaseDuration: 8, renewDeadline: 8, retryPeriod: 2 }),
       ],
     },
   },
@@ -188,11 +147,11 @@ export const leaderElectionRules: readonly Rule[] = [
     check: ({ values }) => timingPaths.flatMap((path) => checkTimingType(values, path)),
     examples: {
       bad: [
-        timingsExample({ leaseDuration: '60s' }),
-        timingsExample({ retryPeriod: '15' }),
-        timingsExample({ leaseDuration: '1m' }),
+        electionExample({ leaseDuration: '60s' }),
+        electionExample({ retryPeriod: '15' }),
+        electionExample({ leaseDuration: '1m' }),
       ],
-      good: [timingsExample({})],
+      good: [electionExample({})],
     },
   },
   {
@@ -202,23 +161,21 @@ export const leaderElectionRules: readonly Rule[] = [
     why: 'A single replica does not elect a leader.',
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
     check({ values, topology }) {
-      const { lease, renew, retry } = readTimings(values)
-      if (topology.controlPlaneReplicas !== 1 || (lease === 60 && renew === 40 && retry === 15)) return []
-      const changedPaths = timingPaths.filter(
-        (path, index) => read.number(values, path) !== defaultSeconds[index],
-      )
-      const message = t`A single replica does not elect a leader, so these times have no effect.`
+      if (topology.controlPlaneReplicas !== 1) return []
+      const timings = readTimings(values)
+      const changedNames = timingNames.filter((name) => timings[name] !== chartDefaultTimings[name])
+      if (changedNames.length === 0) return []
       return [
         {
-          paths: changedPaths,
-          message,
+          paths: changedNames.map((name) => paths[name]),
+          message: t`A single replica does not elect a leader, so these times have no effect.`,
           fix: fix.safe(t`Remove the times`, ...timingPaths.map(editValue.unset)),
         },
       ]
     },
     examples: {
-      bad: [timingsExample({ leaseDuration: 90 }, 1)],
-      good: [timingsExample({ leaseDuration: 90 }), {}],
+      bad: [electionExample({ replicas: 1, leaseDuration: 90 })],
+      good: [electionExample({ leaseDuration: 90 }), {}],
     },
   },
   {
@@ -226,46 +183,134 @@ export const leaderElectionRules: readonly Rule[] = [
     severity: 'error',
     title: 'Renew deadline is too short',
     why: 'At least one retry must fit before the deadline, and it may come after up to 1.2 times retryPeriod. Otherwise every replica exits at startup.',
-    docs,
-    check({ values, topology }) {
-      const { lease, renew, retry } = readTimings(values)
-      // This is renew > 1.2 * retry, computed without rounding errors.
-      const leavesTimeForRetry = 5 * renew > 6 * retry
-      if (topology.controlPlaneReplicas <= 1 || renew < 1 || retry < 1 || leavesTimeForRetry) return []
-      const deadline = 2 * retry
-      const edits = [editValue.set(renewDeadlinePath, deadline)]
-      if (lease <= deadline) edits.push(editValue.set(leaseDurationPath, Math.ceil(deadline * 1.5)))
-      return [
-        {
-          paths: [renewDeadlinePath, retryPeriodPath],
-          message: t`renewDeadline (${renew} s) must be longer than 1.2 times retryPeriod (${retry} s).`,
-          fix: fix.safe(t`Use a renew deadline of ${deadline} seconds`, ...edits),
-        },
-      ]
-    },
+    docs: leaderElectionSources,
+    check: checkRetryFitsDeadline,
     examples: {
       bad: [
-        timingsExample(buildTimings(60, 18, 15)),
-        timingsExample({ retryPeriod: 40 }),
-        timingsExample(buildTimings(2, 1, 1), 2),
+        electionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        electionExample({ retryPeriod: 40 }),
+        electionExample({ replicas: 2, leaseDuration: 2, renewDeadline: 1, retryPeriod: 1 }),
       ],
       good: [
-        timingsExample(buildTimings(60, 19, 15)),
-        timingsExample({}),
-        timingsExample(buildTimings(60, 18, 15), 1),
+        electionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
+        electionExample({}),
+        electionExample({ replicas: 1, leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
       ],
     },
   },
 ]
 
+function checkLeaseOutlastsDeadline({ values, topology }: RuleContext): readonly RawFinding[] {
+  if (topology.controlPlaneReplicas <= 1) return []
+  const { leaseDuration, renewDeadline } = readTimings(values)
+  const isBelowOneSecond = leaseDuration < 1 || renewDeadline < 1
+  if (isBelowOneSecond || leaseDuration > renewDeadline) return []
+  const longerLease = suggestLeaseDuration(renewDeadline)
+  return [
+    {
+      paths: [paths.leaseDuration, paths.renewDeadline],
+      message: t`leaseDuration (${leaseDuration} s) must be longer than renewDeadline (${renewDeadline} s).`,
+      fix: fix.safe(
+        t`Use a lease of ${longerLease} seconds`,
+        editValue.set(paths.leaseDuration, longerLease),
+      ),
+    },
+  ]
+}
+
+/**
+ * Reports timings that are valid, but so tight that one slow answer of the host API server costs the lease.
+ */
+function checkRoomForSlowAnswers({ values, topology }: RuleContext): readonly RawFinding[] {
+  const timings = readTimings(values)
+  const { leaseDuration, renewDeadline, retryPeriod } = timings
+  const slackSeconds = computeRetrySlackSeconds(timings)
+  const areTimingsValid =
+    renewDeadline >= 1 && retryPeriod >= 1 && slackSeconds > 0 && leaseDuration > renewDeadline
+  if (topology.controlPlaneReplicas <= 1 || !areTimingsValid) return []
+
+  const isLeaseShort = leaseDuration < minAdvisedLeaseSeconds
+  const causePaths: Path[] = []
+  if (isLeaseShort) causePaths.push(paths.leaseDuration)
+  if (slackSeconds < minAdvisedSlackSeconds) causePaths.push(paths.renewDeadline, paths.retryPeriod)
+  if (causePaths.length === 0) return []
+
+  const message = isLeaseShort
+    ? t`A lease of ${leaseDuration} seconds can expire during a brief slowdown of the host API server.`
+    : t`renewDeadline (${renewDeadline} s) leaves only ${slackSeconds} s beyond 1.2 times retryPeriod (${retryPeriod} s).`
+  return [{ paths: causePaths, message, fix: buildTimingsFix(chartDefaultTimings) }]
+}
+
+function checkRetryFitsDeadline({ values, topology }: RuleContext): readonly RawFinding[] {
+  if (topology.controlPlaneReplicas <= 1) return []
+  const timings = readTimings(values)
+  const { leaseDuration, renewDeadline, retryPeriod } = timings
+  const isBelowOneSecond = renewDeadline < 1 || retryPeriod < 1
+  if (isBelowOneSecond || computeRetrySlackSeconds(timings) > 0) return []
+
+  const longerDeadline = 2 * retryPeriod
+  const edits = [editValue.set(paths.renewDeadline, longerDeadline)]
+  if (leaseDuration <= longerDeadline) {
+    edits.push(editValue.set(paths.leaseDuration, suggestLeaseDuration(longerDeadline)))
+  }
+  return [
+    {
+      paths: [paths.renewDeadline, paths.retryPeriod],
+      message: t`renewDeadline (${renewDeadline} s) must be longer than 1.2 times retryPeriod (${retryPeriod} s).`,
+      fix: fix.safe(t`Use a renew deadline of ${longerDeadline} seconds`, ...edits),
+    },
+  ]
+}
+
 function checkTimingType(values: JsonObject, path: Path): readonly RawFinding[] {
   const value = getAtPath(values, path)
   if (value === undefined || value === null || Number.isInteger(value)) return []
-  const name = path.at(-1) ?? ''
-  const message = t`${name} takes a whole number of seconds, not ${JSON.stringify(value).slice(0, maxShownValueLength)}.`
-  // The texts "60" and "60s" can be converted to a number.
-  const seconds = typeof value === 'string' ? /^(\d{1,5})\s*s?$/.exec(value)?.[1] : undefined
-  if (seconds === undefined)
+  const timingName = path.at(-1) ?? ''
+  const message = t`${timingName} takes a whole number of seconds, not ${JSON.stringify(value).slice(0, maxShownValueLength)}.`
+  const seconds = typeof value === 'string' ? secondsPattern.exec(value)?.groups?.['seconds'] : undefined
+  if (seconds === undefined) {
     return [{ paths: [path], message, fix: fix.safe(t`Use the default`, editValue.unset(path)) }]
+  }
   return [{ paths: [path], message, fix: fix.safe(t`Use ${seconds}`, editValue.set(path, Number(seconds))) }]
+}
+
+/** Reads the timings. Like the control plane, it reads null as 0. */
+function readTimings(values: JsonObject): Timings {
+  return {
+    leaseDuration: read.number(values, paths.leaseDuration) ?? 0,
+    renewDeadline: read.number(values, paths.renewDeadline) ?? 0,
+    retryPeriod: read.number(values, paths.retryPeriod) ?? 0,
+  }
+}
+
+/**
+ * Computes the time that is left before the renew deadline after the latest possible retry, which comes after
+ * 1.2 times the retry period. Calculating in tenths of a second avoids rounding errors.
+ */
+function computeRetrySlackSeconds({ renewDeadline, retryPeriod }: Timings): number {
+  return (10 * renewDeadline - 12 * retryPeriod) / 10
+}
+
+function suggestLeaseDuration(renewDeadline: number): number {
+  return Math.ceil(renewDeadline * leaseToDeadlineRatio)
+}
+
+function buildTimingsFix({ leaseDuration, renewDeadline, retryPeriod }: Timings): Fix {
+  return fix.safe(
+    t`Use ${leaseDuration} / ${renewDeadline} / ${retryPeriod} seconds`,
+    editValue.set(paths.leaseDuration, leaseDuration),
+    editValue.set(paths.renewDeadline, renewDeadline),
+    editValue.set(paths.retryPeriod, retryPeriod),
+  )
+}
+
+/**
+ * Builds an example with deployed etcd and, unless the settings say otherwise, three control-plane replicas.
+ */
+function electionExample(settings: JsonObject): RuleExample {
+  const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
+  return ruleExample.storeAndStatefulSet(
+    { etcd: { deploy } },
+    { highAvailability: { replicas: 3, ...settings } },
+  )
 }

@@ -11,64 +11,13 @@ import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
 import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules report the control plane, etcd or CoreDNS when it is scaled to zero. That is a way to pause it,
-// so it is a warning and not an error.
+// so it is only a warning. A negative number of etcd members is an error.
 
-const findStoppedWorkloads = (
-  context: RuleContext,
-  name: WorkloadWithPaths['name'],
-): readonly WorkloadWithPaths[] =>
-  listWorkloadsWithPaths(context).filter((workload) => workload.name === name && workload.replicas <= 0)
-
-/**
- * Builds a fix that scales the workload up and spreads its pods. If there are too few nodes for that, the fix
- * uses one replica.
- */
-function buildScaleUpFix(context: RuleContext, workload: WorkloadWithPaths, replicas: number): Fix {
-  const edits = replicas > 1 ? buildScaleUpEdits(context, workload, replicas) : null
-  if (!edits) return fix.safe(formatFixTitle(workload, 1), editValue.set(workload.replicasPath, 1))
-  const dnsEdits = workload.name === 'control plane' ? buildSecondDnsPodEdits(context) : []
-  const allEdits = [...edits, ...dnsEdits]
-  const createFix = allEdits.length > 1 ? fix.toConfirm : fix.safe
-  return createFix(formatFixTitle(workload, replicas), ...allEdits)
+interface ExampleCounts {
+  readonly replicas: number
+  readonly etcdMembers: number
+  readonly dnsReplicas?: number
 }
-
-/** Several control-plane replicas need a second CoreDNS pod. */
-function buildSecondDnsPodEdits(context: RuleContext): readonly Edit[] {
-  const dns = listWorkloadsWithPaths(context).find(
-    (workload) => workload.name === 'CoreDNS' && workload.replicas === 1,
-  )
-  return (dns && buildScaleUpEdits(context, dns, 2)) ?? []
-}
-
-function formatFixTitle({ name }: WorkloadWithPaths, count: number): string {
-  if (name === 'CoreDNS') return count === 1 ? t`Use 1 CoreDNS replica` : t`Use 2 CoreDNS replicas`
-  return name === 'etcd'
-    ? t`Use ${count} etcd member${pluralSuffix(count)}`
-    : t`Use ${count} replica${pluralSuffix(count)}`
-}
-
-/**
- * Checks whether the store allows several control-plane replicas, and another setting suggests that the user
- * wants them.
- */
-function intendsSeveralReplicas(context: RuleContext): boolean {
-  const { store, dataVolumeKind, hasEtcdStatefulSet, etcdReplicas } = context.topology
-  const hasSingleDataVolume = dataVolumeKind === 'volume'
-  const hasSingleEtcdMember = hasEtcdStatefulSet && etcdReplicas <= 1
-  if (store === 'sqlite' || hasSingleDataVolume || hasSingleEtcdMember) return false
-  const hasBudget = read.isTrue(context.values, [...paths.podDisruptionBudget, 'enabled'])
-  return hasBudget || listWorkloadsWithPaths(context).some(({ replicas }) => replicas > 1)
-}
-
-const buildReplicaSettings = (replicas: number): JsonObject => ({ highAvailability: { replicas } })
-const replicasExample = (replicas: number, members: number, dnsReplicas = 1): RuleExample =>
-  corednsExample(
-    { deployment: { replicas: dnsReplicas } },
-    {
-      statefulSet: buildReplicaSettings(replicas),
-      backingStore: { etcd: { deploy: { enabled: true, statefulSet: buildReplicaSettings(members) } } },
-    },
-  )
 
 export const zeroReplicaRules: readonly Rule[] = [
   {
@@ -81,10 +30,13 @@ export const zeroReplicaRules: readonly Rule[] = [
       findStoppedWorkloads(context, 'CoreDNS').map((workload) => ({
         paths: [paths.corednsReplicas],
         message: t`CoreDNS has ${workload.replicas} replicas, so Service names do not resolve.`,
-        fix: buildScaleUpFix(context, workload, context.topology.controlPlaneReplicas > 1 ? 2 : 1),
+        fix: buildScaleUpFix(context, workload, suggestDnsReplicas(context)),
       })),
     examples: {
-      bad: [corednsExample({ deployment: { replicas: 0 } }), replicasExample(3, 3, 0)],
+      bad: [
+        corednsExample({ deployment: { replicas: 0 } }),
+        countsExample({ replicas: 3, etcdMembers: 3, dnsReplicas: 0 }),
+      ],
       good: [{}, corednsExample({ enabled: false, deployment: { replicas: 0 } })],
     },
   },
@@ -99,19 +51,15 @@ export const zeroReplicaRules: readonly Rule[] = [
       findStoppedWorkloads(context, 'etcd').map((workload) => ({
         paths: [paths.etcdReplicas],
         message: t`With ${workload.replicas} members, the control plane has no backing store, so the API is down.`,
-        fix: buildScaleUpFix(
-          context,
-          workload,
-          context.cluster.intent === 'development' && context.topology.controlPlaneReplicas <= 1 ? 1 : 3,
-        ),
+        fix: buildScaleUpFix(context, workload, suggestEtcdMembers(context)),
       })),
     examples: {
       bad: [
-        replicasExample(1, 0),
-        { ...replicasExample(1, -1), cluster: { intent: 'production' } },
-        replicasExample(3, 0),
+        countsExample({ replicas: 1, etcdMembers: 0 }),
+        { ...countsExample({ replicas: 1, etcdMembers: -1 }), cluster: { intent: 'production' } },
+        countsExample({ replicas: 3, etcdMembers: 0 }),
       ],
-      good: [replicasExample(1, 1)],
+      good: [countsExample({ replicas: 1, etcdMembers: 1 })],
     },
   },
   {
@@ -124,15 +72,91 @@ export const zeroReplicaRules: readonly Rule[] = [
       findStoppedWorkloads(context, 'control plane').map((workload) => ({
         paths: [paths.controlPlaneReplicas],
         message: t`With 0 replicas, the API is down and nothing is synced.`,
-        fix: buildScaleUpFix(context, workload, intendsSeveralReplicas(context) ? 3 : 1),
+        fix: buildScaleUpFix(context, workload, suggestControlPlaneReplicas(context)),
       })),
     examples: {
       bad: [
         ruleExample.statefulSet(buildReplicaSettings(0)),
-        replicasExample(0, 3),
-        { ...replicasExample(0, 3, 2), cluster: { nodes: 2 } },
+        countsExample({ replicas: 0, etcdMembers: 3 }),
+        { ...countsExample({ replicas: 0, etcdMembers: 3, dnsReplicas: 2 }), cluster: { nodes: 2 } },
       ],
       good: [{}],
     },
   },
 ]
+
+function findStoppedWorkloads(
+  context: RuleContext,
+  name: WorkloadWithPaths['name'],
+): readonly WorkloadWithPaths[] {
+  return listWorkloadsWithPaths(context).filter(
+    (workload) => workload.name === name && workload.replicas <= 0,
+  )
+}
+
+function suggestDnsReplicas({ topology }: RuleContext): number {
+  return topology.controlPlaneReplicas > 1 ? 2 : 1
+}
+
+function suggestEtcdMembers({ cluster, topology }: RuleContext): number {
+  const isSmallDevCluster = cluster.intent === 'development' && topology.controlPlaneReplicas <= 1
+  return isSmallDevCluster ? 1 : 3
+}
+
+/** Suggests 3 replicas if the store allows that and another setting shows that the user wants several. */
+function suggestControlPlaneReplicas(context: RuleContext): number {
+  const { store, dataVolumeKind, hasEtcdStatefulSet, etcdReplicas } = context.topology
+  const hasSingleDataVolume = dataVolumeKind === 'volume'
+  const hasSingleEtcdMember = hasEtcdStatefulSet && etcdReplicas <= 1
+  if (store === 'sqlite' || hasSingleDataVolume || hasSingleEtcdMember) return 1
+  const hasDisruptionBudget = read.isTrue(context.values, [...paths.podDisruptionBudget, 'enabled'])
+  const hasReplicatedWorkload = listWorkloadsWithPaths(context).some(({ replicas }) => replicas > 1)
+  return hasDisruptionBudget || hasReplicatedWorkload ? 3 : 1
+}
+
+/**
+ * Builds a fix that scales the workload up and spreads its pods. If there are too few nodes for that, the fix
+ * uses one replica.
+ */
+function buildScaleUpFix(context: RuleContext, workload: WorkloadWithPaths, replicas: number): Fix {
+  if (replicas <= 1) return buildOneReplicaFix(workload)
+  const scaleUpEdits = buildScaleUpEdits(context, workload, replicas)
+  const hasTooFewNodes = scaleUpEdits === null
+  if (hasTooFewNodes) return buildOneReplicaFix(workload)
+
+  const edits = [...scaleUpEdits]
+  if (workload.name === 'control plane') edits.push(...buildSecondDnsPodEdits(context))
+  const title = formatFixTitle(workload, replicas)
+  // The title names only the number of replicas, so the user must confirm any further edit.
+  const changesOnlyReplicas = edits.length <= 1
+  return changesOnlyReplicas ? fix.safe(title, ...edits) : fix.toConfirm(title, ...edits)
+}
+
+function buildOneReplicaFix(workload: WorkloadWithPaths): Fix {
+  return fix.safe(formatFixTitle(workload, 1), editValue.set(workload.replicasPath, 1))
+}
+
+/** Adds a second CoreDNS pod, which several control-plane replicas need, if there is a node for it. */
+function buildSecondDnsPodEdits(context: RuleContext): readonly Edit[] {
+  const coredns = listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
+  if (coredns?.replicas !== 1) return []
+  return buildScaleUpEdits(context, coredns, 2) ?? []
+}
+
+function formatFixTitle({ name }: WorkloadWithPaths, replicas: number): string {
+  if (name === 'CoreDNS') return replicas === 1 ? t`Use 1 CoreDNS replica` : t`Use 2 CoreDNS replicas`
+  if (name === 'etcd') return t`Use ${replicas} etcd member${pluralSuffix(replicas)}`
+  return t`Use ${replicas} replica${pluralSuffix(replicas)}`
+}
+
+function countsExample({ replicas, etcdMembers, dnsReplicas = 1 }: ExampleCounts): RuleExample {
+  const controlPlane = {
+    statefulSet: buildReplicaSettings(replicas),
+    backingStore: { etcd: { deploy: { enabled: true, statefulSet: buildReplicaSettings(etcdMembers) } } },
+  }
+  return corednsExample({ deployment: { replicas: dnsReplicas } }, controlPlane)
+}
+
+function buildReplicaSettings(replicas: number): JsonObject {
+  return { highAvailability: { replicas } }
+}

@@ -1,52 +1,52 @@
 import { t } from '../../../../i18n/index.ts'
-import { readResourceAmount, listContainersWithResources } from '../../../cluster/topology/resources.ts'
+import {
+  type ContainerWithResources,
+  readResourceAmount,
+  listContainersWithResources,
+} from '../../../cluster/topology/resources.ts'
 import { quantityToNumber, bytesPerMebibyte } from '../../../text/formats/quantity.ts'
-import type { JsonObject, Json } from '../../../text/json.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Edit } from '../../../config.ts'
+import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules check the format and the units of the CPU and memory quantities in requests and limits.
 
+/** One request or limit that the values set for a container. */
+interface Quantity {
+  readonly container: ContainerWithResources
+  readonly kind: 'requests' | 'limits'
+  /** The name of the resource, such as `cpu` or `memory`. */
+  readonly resource: string
+  readonly path: Path
+  /** The quantity as the user wrote it, such as `512Mi`. A very long text is cut off. */
+  readonly text: string
+  /** The quantity in bytes or cores, or null if it is malformed. */
+  readonly amount: number | null
+}
+
+const minPlausibleMemoryBytes = 16 * bytesPerMebibyte
+/** A whole number of CPUs from this one on probably lacks an `m`. */
+const minSuspiciousWholeCores = 64
+/** Any other form of a CPU quantity, such as `500M`, is suspicious from this number of cores on. */
+const minSuspiciousCores = 1000
+/** A bare number in this range means mebibytes. 4 probably means 4Gi, and 1000000 is a number of bytes. */
+const usualMebibytes = { min: 16, max: 65_536 }
+
+/** Matches `500 m`, `2 cores` and `1.5 CPU`. */
+const misspeltCpuPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?:(?<milli>m)|cores?|cpus?)\s*$/i
+/** Matches `512MB`, `512 mi` and `10 g`. */
+const misspeltBytesPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?<unitLetter>[kmgt])i?b?\s*$/i
+/** Matches `500` and `500M`. */
+const probableMillicoresPattern = /^\d+M?$/
+/** Matches `512` and `512m`. */
+const probableMebibytesPattern = /^(?<digits>\d+)m?$/
+const wholeNumberPattern = /^\d+$/
+
 const quantityDocs = 'https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'
-
-const controlPlaneExample = (resources: JsonObject): RuleExample => ruleExample.statefulSet({ resources })
-const etcdExample = (resources: JsonObject): RuleExample => ruleExample.etcdStatefulSet({ resources })
-
-/**
- * Lists the requests and limits of every container, both as written (`configured`) and as a number
- * (`amount`).
- */
-function listConfiguredQuantities(context: RuleContext) {
-  return listContainersWithResources(context).flatMap((container) =>
-    (['requests', 'limits'] as const).flatMap((kind) =>
-      Object.keys(read.object(context.values, [...container.path, kind])).map((resource) => ({
-        container,
-        kind,
-        resource,
-        ...readResourceAmount(context, container, kind, resource),
-      })),
-    ),
-  )
-}
-
-/**
- * Corrects a malformed quantity: `512MB` and `512 mi` become `512Mi`. Returns null if its meaning is unclear.
- */
-function repairQuantity(resource: string, text: string): string | null {
-  if (resource !== 'cpu') return repairByteQuantity(text)
-  // `500 m` becomes `500m`, and `2 cores` becomes `2`.
-  const [, amount, milli] = /^\s*(\d+(?:\.\d+)?)\s*(?:(m)|cores?|cpus?)\s*$/i.exec(text) ?? []
-  return amount === undefined ? null : `${amount}${milli ? 'm' : ''}`
-}
-
-/** Corrects `10 GB`, `10gb` and `10 g` to `10Gi`. Returns null without a known unit. */
-export function repairByteQuantity(text: string): string | null {
-  const [, amount, unitLetter = ''] = /^\s*(\d+(?:\.\d+)?)\s*([kmgt])i?b?\s*$/i.exec(text) ?? []
-  return amount === undefined ? null : `${amount}${unitLetter.toUpperCase()}i`
-}
 
 export const resourceUnitRules: readonly Rule[] = [
   {
@@ -55,20 +55,7 @@ export const resourceUnitRules: readonly Rule[] = [
     title: 'Invalid resource quantity',
     why: 'A quantity is a number with a unit such as m, Mi or Gi, without a space.',
     docs: [quantityDocs],
-    check: (context) =>
-      listConfiguredQuantities(context)
-        .filter(({ rawValue: text, amount }) => text !== undefined && (amount === null || amount < 0))
-        .map(({ path, rawValue: text, container, resource }) => {
-          const correction = repairQuantity(resource, formatValueForMessage(text))
-          const message = t`${formatValueForMessage(text)} is not a valid ${resource} quantity for ${formatComponentName(container)}.`
-          return {
-            paths: [path],
-            message,
-            ...(correction === null
-              ? {}
-              : { fix: fix.safe(t`Use ${correction}`, editValue.set(path, correction)) }),
-          }
-        }),
+    check: (context) => listQuantities(context).filter(isInvalid).map(reportInvalidQuantity),
     examples: {
       bad: [
         controlPlaneExample({ limits: { memory: '4096MB' } }),
@@ -93,45 +80,9 @@ export const resourceUnitRules: readonly Rule[] = [
     why: 'For memory, m means thousandths of a byte. For CPU, a number without a unit means whole cores, and M means millions of them.',
     docs: [quantityDocs],
     check(context) {
-      const suspects = listConfiguredQuantities(context).filter(({ resource, rawValue: text, amount }) =>
-        isSuspicious(resource, text, amount),
-      )
-      return suspects.map(({ path, rawValue: text, kind, resource, container }) => {
-        const describeFault = (): string => {
-          if (resource !== 'cpu')
-            return t`${formatValueForMessage(text)} is less than 16Mi of memory, far too little for ${formatComponentName(container)}. Check the unit.`
-          if (isPlainNumber(text))
-            return t`Without a unit, ${kind}.cpu gives ${formatComponentName(container)} ${formatValueForMessage(text)} whole cores.`
-          return t`No node has ${formatValueForMessage(text)} CPU cores, so the pod stays Pending.`
-        }
-        const message = describeFault()
-        // Request and limit must change together, or the limit could end up below the request.
-        const relatedSuspects = suspects.filter(
-          (other) => other.container === container && other.resource === resource,
-        )
-        const edits = relatedSuspects.flatMap((other) => {
-          const correction = guessIntendedQuantity(other.resource, formatValueForMessage(other.rawValue))
-          return correction === null ? [] : [editValue.set(other.path, correction)]
-        })
-        const correction = guessIntendedQuantity(resource, formatValueForMessage(text))
-        // There is no fix if it would still leave the request above the limit.
-        const getAmountAfterFix = (bound: 'requests' | 'limits') => {
-          const quantity = readResourceAmount(context, container, bound, resource)
-          const isChanged = relatedSuspects.some((other) => other.kind === bound)
-          return isChanged
-            ? quantityToNumber(guessIntendedQuantity(resource, formatValueForMessage(quantity.rawValue)))
-            : quantity.amount
-        }
-        const request = getAmountAfterFix('requests')
-        const limit = getAmountAfterFix('limits')
-        return {
-          paths: [path],
-          message,
-          ...(correction === null || (request ?? 0) > (limit ?? Infinity)
-            ? {}
-            : { fix: fix.safe(t`Use ${correction}`, ...edits) }),
-        }
-      })
+      return listQuantities(context)
+        .filter(hasSuspiciousUnit)
+        .map((quantity) => reportSuspiciousUnit(context, quantity))
     },
     examples: {
       bad: [
@@ -155,21 +106,119 @@ export const resourceUnitRules: readonly Rule[] = [
   },
 ]
 
-/** Checks whether a valid quantity is so small (memory) or so large (CPU) that its unit is probably wrong. */
-function isSuspicious(resource: string, text: Json | undefined, amount: number | null): boolean {
-  if (amount === null || amount < 0) return false
-  if (resource === 'memory') return amount < 16 * bytesPerMebibyte
-  // A whole number from 64 on probably lacks an `m`. Any other form is suspicious from 1000 cores on, such as
-  // `500M`.
-  return resource === 'cpu' && amount >= (isPlainNumber(text) ? 64 : 1000)
+/** Lists the requests and limits of all containers, without those that are set to null. */
+function listQuantities(context: RuleContext): readonly Quantity[] {
+  const quantities: Quantity[] = []
+  for (const container of listContainersWithResources(context)) {
+    for (const kind of ['requests', 'limits'] as const) {
+      for (const resource of Object.keys(read.object(context.values, [...container.path, kind]))) {
+        if (readResourceAmount(context, container, kind, resource).rawValue === undefined) continue
+        quantities.push(readQuantity(context, { container, kind, resource }))
+      }
+    }
+  }
+  return quantities
 }
 
-const isPlainNumber = (text: Json | undefined): boolean => /^\d+$/.test(formatValueForMessage(text))
+function readQuantity(
+  context: RuleContext,
+  { container, kind, resource }: Pick<Quantity, 'container' | 'kind' | 'resource'>,
+): Quantity {
+  const { path, rawValue, amount } = readResourceAmount(context, container, kind, resource)
+  return { container, kind, resource, path, text: formatValueForMessage(rawValue), amount }
+}
 
-/** Adds the unit that was probably meant: 500 CPUs become `500m`. Returns null if it is unclear. */
-function guessIntendedQuantity(resource: string, text: string): string | null {
-  if (resource === 'cpu') return /^\d+M?$/.test(text) ? `${Number.parseInt(text)}m` : null
-  const [, digits] = /^(\d+)m?$/.exec(text) ?? []
-  // 4 probably means 4Gi, and 1000000 is a number of bytes: only the usual range of mebibytes is clear.
-  return digits !== undefined && Number(digits) >= 16 && Number(digits) <= 65_536 ? `${digits}Mi` : null
+function isInvalid({ amount }: Quantity): boolean {
+  return amount === null || amount < 0
+}
+
+function reportInvalidQuantity({ container, resource, path, text }: Quantity): RawFinding {
+  const message = t`${text} is not a valid ${resource} quantity for ${formatComponentName(container)}.`
+  const repairedText = resource === 'cpu' ? repairCpuQuantity(text) : repairByteQuantity(text)
+  if (repairedText === null) return { paths: [path], message }
+  return { paths: [path], message, fix: fix.safe(t`Use ${repairedText}`, editValue.set(path, repairedText)) }
+}
+
+/** Repairs `500 m` to `500m`, and `2 cores` to `2`. Returns null without a known unit. */
+function repairCpuQuantity(text: string): string | null {
+  const { amount, milli } = misspeltCpuPattern.exec(text)?.groups ?? {}
+  if (amount === undefined) return null
+  return milli ? `${amount}m` : amount
+}
+
+/** Repairs `10 GB`, `10gb` and `10 g` to `10Gi`. Returns null without a known unit. */
+export function repairByteQuantity(text: string): string | null {
+  const { amount, unitLetter = '' } = misspeltBytesPattern.exec(text)?.groups ?? {}
+  return amount === undefined ? null : `${amount}${unitLetter.toUpperCase()}i`
+}
+
+/** Checks whether a valid quantity is so small (memory) or so large (CPU) that its unit is probably wrong. */
+function hasSuspiciousUnit({ resource, text, amount }: Quantity): boolean {
+  if (amount === null || amount < 0) return false
+  if (resource === 'memory') return amount < minPlausibleMemoryBytes
+  if (resource !== 'cpu') return false
+  return amount >= (wholeNumberPattern.test(text) ? minSuspiciousWholeCores : minSuspiciousCores)
+}
+
+function reportSuspiciousUnit(context: RuleContext, quantity: Quantity): RawFinding {
+  const finding = { paths: [quantity.path], message: describeSuspiciousUnit(quantity) }
+  const unitFix = buildIntendedUnitFix(context, quantity)
+  return unitFix ? { ...finding, fix: unitFix } : finding
+}
+
+function describeSuspiciousUnit({ container, kind, resource, text }: Quantity): string {
+  if (resource !== 'cpu') {
+    return t`${text} is less than 16Mi of memory, far too little for ${formatComponentName(container)}. Check the unit.`
+  }
+  if (wholeNumberPattern.test(text)) {
+    return t`Without a unit, ${kind}.cpu gives ${formatComponentName(container)} ${text} whole cores.`
+  }
+  return t`No node has ${text} CPU cores, so the pod stays Pending.`
+}
+
+/**
+ * Builds a fix that adds the intended unit. If both the request and the limit are suspicious, they change
+ * together, or the limit could end up below the request. Returns null if the unit is unclear.
+ */
+function buildIntendedUnitFix(context: RuleContext, quantity: Quantity): Fix | null {
+  const intendedText = guessIntendedText(quantity)
+  if (intendedText === null) return null
+
+  const request = readQuantity(context, { ...quantity, kind: 'requests' })
+  const limit = readQuantity(context, { ...quantity, kind: 'limits' })
+  const newRequest = computeAmountAfterFix(request)
+  const newLimit = computeAmountAfterFix(limit)
+  const wouldRequestExceedLimit = newLimit !== null && (newRequest ?? 0) > newLimit
+  if (wouldRequestExceedLimit) return null
+  return fix.safe(
+    t`Use ${intendedText}`,
+    ...buildIntendedUnitEdits(request),
+    ...buildIntendedUnitEdits(limit),
+  )
+}
+
+function computeAmountAfterFix(quantity: Quantity): number | null {
+  return hasSuspiciousUnit(quantity) ? quantityToNumber(guessIntendedText(quantity)) : quantity.amount
+}
+
+function buildIntendedUnitEdits(quantity: Quantity): readonly Edit[] {
+  const intendedText = hasSuspiciousUnit(quantity) ? guessIntendedText(quantity) : null
+  return intendedText === null ? [] : [editValue.set(quantity.path, intendedText)]
+}
+
+/** Adds the unit that was probably meant: 500 CPUs become `500m`. Returns null if the unit is unclear. */
+function guessIntendedText({ resource, text }: Quantity): string | null {
+  if (resource === 'cpu') return probableMillicoresPattern.test(text) ? `${Number.parseInt(text)}m` : null
+  const digits = probableMebibytesPattern.exec(text)?.groups?.['digits']
+  if (digits === undefined) return null
+  const isUsualSize = Number(digits) >= usualMebibytes.min && Number(digits) <= usualMebibytes.max
+  return isUsualSize ? `${digits}Mi` : null
+}
+
+function controlPlaneExample(resources: JsonObject): RuleExample {
+  return ruleExample.statefulSet({ resources })
+}
+
+function etcdExample(resources: JsonObject): RuleExample {
+  return ruleExample.etcdStatefulSet({ resources })
 }

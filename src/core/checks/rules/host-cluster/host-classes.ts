@@ -13,59 +13,18 @@ const maxListedClasses = 5
 
 type ClassKind = 'PriorityClass' | 'IngressClass' | 'RuntimeClass'
 
-/**
- * For each kind of class, `key` is the setting that names it, and `fact` is the host fact that lists the
- * existing ones.
- */
-const classKinds: Readonly<Record<ClassKind, { readonly key: string; readonly fact: keyof HostFacts }>> = {
-  PriorityClass: { key: 'priorityClassName', fact: 'priorityClasses' },
-  IngressClass: { key: 'ingressClassName', fact: 'ingressClasses' },
-  RuntimeClass: { key: 'runtimeClassName', fact: 'runtimeClasses' },
+interface ClassFields {
+  /** The last key of the settings that name such a class. */
+  readonly settingKey: string
+  /** The host fact that lists the existing classes. */
+  readonly hostFact: 'priorityClasses' | 'ingressClasses' | 'runtimeClasses'
 }
 
-/**
- * Reports each class that a rendered object uses and the host cluster lacks, at the settings that name it.
- */
-function reportMissingClasses(context: RuleContext, kind: ClassKind): readonly RawFinding[] {
-  const { key, fact } = classKinds[kind]
-  // Kubernetes reserves the names of its own priority classes for system namespaces.
-  const existingNames =
-    (context.host?.[fact] as readonly string[] | null)?.filter((name) => !name.startsWith('system-')) ?? []
-  const missingClasses = (context.unmetHostRequirements ?? []).filter((need) => need.kind === kind)
-  return missingClasses.flatMap(({ name }) => {
-    const replacement =
-      findSimilarName(name, existingNames) ?? (existingNames.length === 1 ? (existingNames[0] ?? null) : null)
-    const existingText =
-      existingNames.length === 0
-        ? ''
-        : ` ${t`It has ${existingNames.slice(0, maxListedClasses).join(', ')}.`}`
-    return listNestedSettings(context.overridesAsWritten ?? context.overrides)
-      .filter(({ path, value }) => path.at(-1) === key && value === name)
-      .map(({ path }) => ({
-        paths: [path],
-        message: t`The host cluster has no ${kind} ${name}.` + existingText,
-        fix:
-          replacement === null
-            ? fix.toConfirm(t`Remove the setting`, editValue.unset(path))
-            : fix.toConfirm(t`Use ${replacement}`, editValue.set(path, replacement)),
-      }))
-  })
+const fieldsByClassKind: Readonly<Record<ClassKind, ClassFields>> = {
+  PriorityClass: { settingKey: 'priorityClassName', hostFact: 'priorityClasses' },
+  IngressClass: { settingKey: 'ingressClassName', hostFact: 'ingressClasses' },
+  RuntimeClass: { settingKey: 'runtimeClassName', hostFact: 'runtimeClasses' },
 }
-
-const priorityClassExample = (priorityClassName: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.statefulSet({ scheduling: { priorityClassName } }),
-  host,
-})
-const ingressClassExample = (ingressClassName: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.controlPlane({
-    ingress: { enabled: true, host: 'a.example.com', spec: { ingressClassName } },
-  }),
-  host,
-})
-const runtimeClassExample = (runtimeClassName: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.syncToHost({ pods: { runtimeClassName } }),
-  host,
-})
 
 export const hostClassRules: readonly Rule[] = [
   {
@@ -116,3 +75,58 @@ export const hostClassRules: readonly Rule[] = [
     },
   },
 ]
+
+/** Reports each class of a kind that a rendered object uses and the host cluster lacks. */
+function reportMissingClasses(context: RuleContext, kind: ClassKind): readonly RawFinding[] {
+  const missingHostObjects = context.unmetHostRequirements ?? []
+  return missingHostObjects
+    .filter((object) => object.kind === kind)
+    .flatMap(({ name }) => reportMissingClass(context, kind, name))
+}
+
+/** Builds one finding for each setting that names the missing class. */
+function reportMissingClass(context: RuleContext, kind: ClassKind, className: string): readonly RawFinding[] {
+  const usableNames = listUsableClassNames(context, kind)
+  const replacement = suggestReplacement(className, usableNames)
+  let message = t`The host cluster has no ${kind} ${className}.`
+  if (usableNames.length > 0) message += ` ${t`It has ${usableNames.slice(0, maxListedClasses).join(', ')}.`}`
+
+  const { settingKey } = fieldsByClassKind[kind]
+  const userSettings = listNestedSettings(context.overridesAsWritten ?? context.overrides)
+  return userSettings
+    .filter(({ path, value }) => path.at(-1) === settingKey && value === className)
+    .map(({ path }) => ({
+      paths: [path],
+      message,
+      fix:
+        replacement === null
+          ? fix.toConfirm(t`Remove the setting`, editValue.unset(path))
+          : fix.toConfirm(t`Use ${replacement}`, editValue.set(path, replacement)),
+    }))
+}
+
+function listUsableClassNames({ host }: RuleContext, kind: ClassKind): readonly string[] {
+  const { hostFact } = fieldsByClassKind[kind]
+  const existingNames = host?.[hostFact] ?? []
+  // Kubernetes reserves the names of its own priority classes for system namespaces.
+  return existingNames.filter((name) => !name.startsWith('system-'))
+}
+
+/** Suggests the class with a similar name, or else the only class. Returns null if there is neither. */
+function suggestReplacement(className: string, usableNames: readonly string[]): string | null {
+  const onlyName = usableNames.length === 1 ? usableNames[0] : undefined
+  return findSimilarName(className, usableNames) ?? onlyName ?? null
+}
+
+function priorityClassExample(priorityClassName: string, host: Partial<HostFacts>): RuleExample {
+  return { ...ruleExample.statefulSet({ scheduling: { priorityClassName } }), host }
+}
+
+function ingressClassExample(ingressClassName: string, host: Partial<HostFacts>): RuleExample {
+  const ingress = { enabled: true, host: 'a.example.com', spec: { ingressClassName } }
+  return { ...ruleExample.controlPlane({ ingress }), host }
+}
+
+function runtimeClassExample(runtimeClassName: string, host: Partial<HostFacts>): RuleExample {
+  return { ...ruleExample.syncToHost({ pods: { runtimeClassName } }), host }
+}

@@ -1,40 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
-import type { JsonObject } from '../../../text/json.ts'
-import { buildRestrictedLevelFix, findPodsRejectedByLevel } from './admission.ts'
+import { buildRestrictedLevelFix, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { formatQuotaAmount, computeChartQuotaUse } from '../isolation/quota-use.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import { formatQuotaAmount, computeQuotaOverhead } from '../isolation/quota-overhead.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check whether the namespace of the release would reject its pods, because of a Pod Security
 // level or a quota. They need host facts, which are read from the output of kubectl.
 
-/** Checks whether the pods already run. The quota then counts them already. */
-const isRunning = ({ release, host }: RuleContext): boolean =>
-  release.isUpgrade ||
-  host?.virtualClusters?.some(
-    ({ name, namespace }) => name === release.name && namespace === release.namespace,
-  ) === true
+type HostQuota = NonNullable<HostFacts['quotas']>[number]
 
-/** Kubernetes creates one object of these kinds in every namespace, so the quota counts it already. */
-const preexistingKindPattern = /^(?:count\/)?(?:configmaps|serviceaccounts)$/
+/**
+ * Matches the quota keys of objects that Kubernetes creates once in every namespace, such as
+ * `count/configmaps`.
+ */
+const automaticObjectKeyPattern = /^(?:count\/)?(?:configmaps|serviceaccounts)$/
 
 const sampleNamespace = 'vcluster-my-vcluster'
-const podSecurityExample = (enforce: string, statefulSet: JsonObject = {}): RuleExample => ({
-  ...ruleExample.statefulSet(statefulSet),
-  host: { namespaces: [{ name: sampleNamespace, enforce }] },
-})
-const buildMemoryQuotaFacts = (hard: string, used: string): Partial<HostFacts> => ({
-  quotas: [
-    {
-      namespace: sampleNamespace,
-      name: 'team',
-      hard: { 'requests.memory': hard },
-      used: { 'requests.memory': used },
-    },
-  ],
-})
 
 export const hostNamespaceRules: readonly Rule[] = [
   {
@@ -44,16 +27,7 @@ export const hostNamespaceRules: readonly Rule[] = [
     title: 'The namespace rejects these pods',
     why: 'It enforces a Pod Security level. By default, the control plane runs as root, which "baseline" accepts and "restricted" rejects.',
     docs: ['https://kubernetes.io/docs/concepts/security/pod-security-admission/'],
-    check(context) {
-      const { host, release } = context
-      const level = host?.namespaces?.find(({ name }) => name === release.namespace)?.enforce ?? ''
-      return findPodsRejectedByLevel(context, level).map(({ pods, faults }) => ({
-        paths: [],
-        configField: 'release.namespace' as const,
-        message: t`${release.namespace} enforces the Pod Security level ${level}, which rejects the ${pods} (${faults.join(', ')}).`,
-        ...(level === 'restricted' && buildRestrictedLevelFix(context)),
-      }))
-    },
+    check: checkPodSecurityLevel,
     examples: {
       bad: [
         podSecurityExample('restricted'),
@@ -71,27 +45,18 @@ export const hostNamespaceRules: readonly Rule[] = [
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/'],
     check(context) {
-      if (isRunning(context)) return []
-      const quotas =
-        context.host?.quotas?.filter((quota) => quota.namespace === context.release.namespace) ?? []
-      // As in a ResourceQuota, `hard` has the limits, and `used` the amounts that are already taken.
-      return quotas.flatMap(({ name, hard, used }) =>
-        Object.keys(hard).flatMap((key) => {
-          const neededAmount =
-            (computeChartQuotaUse(context, key) ?? 0) - (preexistingKindPattern.test(key) ? 1 : 0)
-          const remainingAmount =
-            (quantityToNumber(hard[key]) ?? Infinity) - (quantityToNumber(used[key]) ?? 0)
-          if (neededAmount <= remainingAmount) return []
-          const remainingText = formatQuotaAmount(key, Math.max(0, remainingAmount))
-          const message = t`The quota ${name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, neededAmount)}.`
-          return [{ paths: [], configField: 'release.namespace' as const, message }]
-        }),
-      )
+      // The used amounts of a quota already include a virtual cluster that runs.
+      if (isReleaseRunning(context)) return []
+      const quotas = context.host?.quotas ?? []
+      return quotas
+        .filter((quota) => quota.namespace === context.release.namespace)
+        .flatMap((quota) => checkRoomInQuota(context, quota))
     },
+    // With the defaults of chart 0.38, the pods of the virtual cluster request 320Mi of memory.
     examples: {
       bad: [
-        { chart: '0.38', host: buildMemoryQuotaFacts('16Gi', '16Gi') },
-        { chart: '0.38', host: buildMemoryQuotaFacts('319Mi', '0') },
+        { chart: '0.38', host: buildMemoryQuotaFacts({ hard: '16Gi', used: '16Gi' }) },
+        { chart: '0.38', host: buildMemoryQuotaFacts({ hard: '319Mi', used: '0' }) },
         {
           chart: '0.38',
           host: {
@@ -107,10 +72,73 @@ export const hostNamespaceRules: readonly Rule[] = [
         },
       ],
       good: [
-        { chart: '0.38', host: buildMemoryQuotaFacts('16Gi', '12Gi') },
+        { chart: '0.38', host: buildMemoryQuotaFacts({ hard: '16Gi', used: '12Gi' }) },
         {},
-        { chart: '0.38', host: buildMemoryQuotaFacts('320Mi', '0') },
+        { chart: '0.38', host: buildMemoryQuotaFacts({ hard: '320Mi', used: '0' }) },
       ],
     },
   },
 ]
+
+function checkPodSecurityLevel(context: RuleContext): readonly RawFinding[] {
+  const { host, release } = context
+  const namespace = host?.namespaces?.find(({ name }) => name === release.namespace)
+  const level = namespace?.enforce ?? ''
+  return findWorkloadsRejectedByLevel(context, level).map(({ podsDisplayName, faults }) => {
+    const finding = reportAtNamespaceField(
+      t`${release.namespace} enforces the Pod Security level ${level}, which rejects the ${podsDisplayName} (${faults.join(', ')}).`,
+    )
+    const restrictFix = level === 'restricted' ? buildRestrictedLevelFix(context) : null
+    return restrictFix ? { ...finding, fix: restrictFix } : finding
+  })
+}
+
+function isReleaseRunning({ release, host }: RuleContext): boolean {
+  if (release.isUpgrade) return true
+  const runningClusters = host?.virtualClusters ?? []
+  return runningClusters.some(
+    ({ name, namespace }) => name === release.name && namespace === release.namespace,
+  )
+}
+
+/** Reports each key of a quota that has less left than the virtual cluster itself needs. */
+function checkRoomInQuota(context: RuleContext, quota: HostQuota): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const key of Object.keys(quota.hard)) {
+    const allowedAmount = quantityToNumber(quota.hard[key])
+    if (allowedAmount === null) continue
+    const remainingAmount = allowedAmount - (quantityToNumber(quota.used[key]) ?? 0)
+    const neededAmount = computeNeededAmount(context, key)
+    if (neededAmount <= remainingAmount) continue
+    const remainingText = formatQuotaAmount(key, Math.max(0, remainingAmount))
+    const message = t`The quota ${quota.name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, neededAmount)}.`
+    findings.push(reportAtNamespaceField(message))
+  }
+  return findings
+}
+
+/**
+ * Computes what the installation adds to a quota key. The namespace exists, so the quota already counts the
+ * objects that Kubernetes has created in it.
+ */
+function computeNeededAmount(context: RuleContext, key: string): number {
+  const totalAmount = computeQuotaOverhead(context, key) ?? 0
+  const existingObjectCount = automaticObjectKeyPattern.test(key) ? 1 : 0
+  return totalAmount - existingObjectCount
+}
+
+/** Builds a finding that concerns no setting, and is shown at the form field for the namespace. */
+function reportAtNamespaceField(message: string): RawFinding {
+  return { paths: [], configField: 'release.namespace', message }
+}
+
+function podSecurityExample(level: string): RuleExample {
+  return { ...ruleExample.statefulSet({}), host: { namespaces: [{ name: sampleNamespace, enforce: level }] } }
+}
+
+function buildMemoryQuotaFacts({ hard, used }: { hard: string; used: string }): Partial<HostFacts> {
+  const key = 'requests.memory'
+  return {
+    quotas: [{ namespace: sampleNamespace, name: 'team', hard: { [key]: hard }, used: { [key]: used } }],
+  }
+}

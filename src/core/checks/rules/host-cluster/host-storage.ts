@@ -20,58 +20,17 @@ import { formatComponentName } from '../../engine/wording.ts'
 // from the output of kubectl. `claimClass` is the class that a claim names, and `hostClass` is that class in
 // the host cluster. A claim with an empty class name asks for the default class.
 
-/**
- * Reports the fault, and suggests another class of the host cluster. If there is none, the user must create
- * one.
- */
-const reportUnusableClass = (
-  context: RuleContext,
-  claimClass: StorageClassSetting,
-  fault: string,
-): RawFinding => ({
-  paths: [claimClass.path],
-  message: `${fault} ${formatStorageClassAdvice(context, claimClass.className)}`,
-  ...buildReplaceClassFix(claimClass, context),
-})
-
-/**
- * Finds the volume claims whose disks some nodes cannot attach. `machines` lists their machine types, and
- * `isAll` says that no node can.
- */
-const findUnattachableClaims = (context: RuleContext) =>
-  resolveStorageClasses(context).flatMap(({ hostClass, claimClass }) => {
-    const unfitNodes =
-      hostClass && context.host && findIncompatibleMachines(getGoogleDiskType(hostClass), context.host)
-    return unfitNodes && unfitNodes.machines.length > 0 ? [{ ...unfitNodes, claimClass }] : []
-  })
-
-function describeMissingClass(
-  { cluster }: RuleContext,
-  { className, claimSettings }: StorageClassSetting,
-): string {
-  if (className === '')
-    return t`The host cluster has no default storage class for ${formatComponentName(claimSettings)}.`
-  if (isDiskType(className, cluster.platform) && className !== hyperdiskClassName)
-    return t`${className} is a disk type, not a storage class.`
-  return t`The host cluster has no storage class ${className}.`
+/** A volume claim whose disk type does not work with some machine types of the host cluster. */
+interface IncompatibleClaim {
+  readonly claimClass: StorageClassSetting
+  readonly machineTypes: readonly string[]
+  readonly affectsAllNodes: boolean
 }
 
-const buildStorageClass = (name: string, fields: Partial<HostStorageClass> = {}): HostStorageClass => ({
-  name,
-  isDefault: false,
-  provisioner: 'ebs.csi.aws.com',
-  disk: 'ssd',
-  ...fields,
-})
-const storageClassExample = (storageClass: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.volumeClaim({ storageClass }),
-  host,
-})
+// The examples share these host facts.
 const gp3 = buildStorageClass('gp3')
 const gp2 = buildStorageClass('gp2', { provisioner: 'kubernetes.io/aws-ebs' })
-const buildGoogleClass = (name: string, diskType: string): HostStorageClass =>
-  buildStorageClass(name, { provisioner: 'pd.csi.storage.gke.io', diskType })
-const n4Node = {
+const n4WorkerNode = {
   name: 'gke-1',
   ready: true,
   schedulable: true,
@@ -81,7 +40,7 @@ const n4Node = {
   machine: 'n4-standard-4',
 }
 const n4HostFacts = {
-  nodes: [n4Node],
+  nodes: [n4WorkerNode],
   storageClasses: [buildGoogleClass('premium-rwo', 'pd-ssd'), buildGoogleClass('dynamic-rwo', 'dynamic')],
 }
 
@@ -101,18 +60,7 @@ export const hostStorageRules: readonly Rule[] = [
     title: 'The storage class does not exist',
     why: 'Without it, no volume is created, and the pod stays Pending.',
     docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/'],
-    check: (context) => {
-      const classes = context.host?.storageClasses ?? []
-      const hasDefaultClass = classes.some(({ isDefault }) => isDefault)
-      return resolveStorageClasses(context)
-        .filter(({ hostClass, claimClass }) => {
-          const getsDefaultClass = claimClass.className === '' && hasDefaultClass
-          return !hostClass && !getsDefaultClass
-        })
-        .map(({ claimClass }) =>
-          reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)),
-        )
-    },
+    check: checkClassesExist,
     examples: {
       bad: [
         storageClassExample('gp3-encrypted', { storageClasses: [gp3] }),
@@ -134,15 +82,7 @@ export const hostStorageRules: readonly Rule[] = [
     title: 'The driver of the storage class is not installed',
     why: 'The class exists, but no volume is created, and the pod stays Pending. EKS Auto Mode has a driver of its own.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/create-storage-class.html'],
-    check: (context) =>
-      resolveStorageClasses(context).flatMap(({ hostClass, claimClass }) => {
-        const driver = hostClass && context.host && findMissingCsiDriver(hostClass, context.host)
-        if (!driver) return []
-        const fault = context.host?.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode)
-          ? t`${claimClass.className} needs the driver ${driver}, which Auto Mode does not use.`
-          : t`${claimClass.className} needs the driver ${driver}, which is not installed.`
-        return [reportUnusableClass(context, claimClass, fault)]
-      }),
+    check: checkDriversInstalled,
     examples: {
       bad: [
         storageClassExample('gp2', { storageClasses: [gp2], csiDrivers: [cloudDiskDrivers.ebsAutoMode] }),
@@ -153,24 +93,22 @@ export const hostStorageRules: readonly Rule[] = [
   {
     id: 'storageclass-disk-unsupported',
     isSkippedIfStoreUnknown: true,
-    severity: (context) => (findUnattachableClaims(context).some(({ isAll }) => isAll) ? 'error' : 'warning'),
+    severity: (context) =>
+      findIncompatibleClaims(context).some(({ affectsAllNodes }) => affectsAllNodes) ? 'error' : 'warning',
     requiredHostFacts: ['storageClasses', 'nodes'],
     title: 'The nodes cannot attach these disks',
     why: 'Some machine types of Google Cloud, such as N4 and C4, support only Hyperdisk, which E2 and N2 do not support. The disk is created, but not attached.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],
     check: (context) =>
-      findUnattachableClaims(context).map(({ machines, claimClass }) =>
-        reportUnusableClass(
-          context,
-          claimClass,
-          t`${machines.join(', ')} nodes cannot attach the persistent disks of ${claimClass.className}.`,
-        ),
-      ),
+      findIncompatibleClaims(context).map(({ machineTypes, claimClass }) => {
+        const explanation = t`${machineTypes.join(', ')} nodes cannot attach the persistent disks of ${claimClass.className}.`
+        return reportUnusableClass(context, claimClass, explanation)
+      }),
     examples: {
       bad: [
         storageClassExample('premium-rwo', n4HostFacts),
         storageClassExample('fast', {
-          nodes: [{ ...n4Node, machine: 'e2-standard-4' }],
+          nodes: [{ ...n4WorkerNode, machine: 'e2-standard-4' }],
           storageClasses: [buildGoogleClass('fast', hyperdiskClassName)],
         }),
       ],
@@ -178,9 +116,89 @@ export const hostStorageRules: readonly Rule[] = [
         storageClassExample('dynamic-rwo', n4HostFacts),
         storageClassExample('premium-rwo', {
           ...n4HostFacts,
-          nodes: [{ ...n4Node, machine: 'n2-standard-4' }],
+          nodes: [{ ...n4WorkerNode, machine: 'n2-standard-4' }],
         }),
       ],
     },
   },
 ]
+
+function checkClassesExist(context: RuleContext): readonly RawFinding[] {
+  const hostClasses = context.host?.storageClasses ?? []
+  const hasDefaultClass = hostClasses.some(({ isDefault }) => isDefault)
+  const findings: RawFinding[] = []
+  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+    const getsDefaultClass = claimClass.className === '' && hasDefaultClass
+    if (hostClass || getsDefaultClass) continue
+    findings.push(reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)))
+  }
+  return findings
+}
+
+function describeMissingClass(
+  { cluster }: RuleContext,
+  { className, claimSettings }: StorageClassSetting,
+): string {
+  const asksForDefaultClass = className === ''
+  if (asksForDefaultClass) {
+    return t`The host cluster has no default storage class for ${formatComponentName(claimSettings)}.`
+  }
+  // Hyperdisk is the exception, because its storage class usually has the name of the disk type.
+  const isMistakenDiskType = isDiskType(className, cluster.platform) && className !== hyperdiskClassName
+  if (isMistakenDiskType) return t`${className} is a disk type, not a storage class.`
+  return t`The host cluster has no storage class ${className}.`
+}
+
+function checkDriversInstalled(context: RuleContext): readonly RawFinding[] {
+  const { host } = context
+  if (!host) return []
+  const isEksAutoMode = host.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode)
+  const findings: RawFinding[] = []
+  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+    const missingDriver = hostClass ? findMissingCsiDriver(hostClass, host) : null
+    if (!missingDriver) continue
+    const explanation = isEksAutoMode
+      ? t`${claimClass.className} needs the driver ${missingDriver}, which Auto Mode does not use.`
+      : t`${claimClass.className} needs the driver ${missingDriver}, which is not installed.`
+    findings.push(reportUnusableClass(context, claimClass, explanation))
+  }
+  return findings
+}
+
+function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClaim[] {
+  const { host } = context
+  if (!host) return []
+  const claims: IncompatibleClaim[] = []
+  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+    if (!hostClass) continue
+    const { machines, isAll } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
+    if (machines.length > 0) claims.push({ claimClass, machineTypes: machines, affectsAllNodes: isAll })
+  }
+  return claims
+}
+
+/**
+ * Builds a finding that gives the explanation and suggests another class of the host cluster. If there is no
+ * other class, the user must create one, and the finding has no fix.
+ */
+function reportUnusableClass(
+  context: RuleContext,
+  claimClass: StorageClassSetting,
+  explanation: string,
+): RawFinding {
+  const advice = formatStorageClassAdvice(context, claimClass.className)
+  const fixField = buildReplaceClassFix(claimClass, context)
+  return { paths: [claimClass.path], message: `${explanation} ${advice}`, ...fixField }
+}
+
+function storageClassExample(storageClass: string, host: Partial<HostFacts>): RuleExample {
+  return { ...ruleExample.volumeClaim({ storageClass }), host }
+}
+
+function buildStorageClass(name: string, fields: Partial<HostStorageClass> = {}): HostStorageClass {
+  return { name, isDefault: false, provisioner: 'ebs.csi.aws.com', disk: 'ssd', ...fields }
+}
+
+function buildGoogleClass(name: string, diskType: string): HostStorageClass {
+  return buildStorageClass(name, { provisioner: 'pd.csi.storage.gke.io', diskType })
+}

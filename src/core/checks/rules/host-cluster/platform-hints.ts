@@ -8,7 +8,7 @@ import {
 import { getTestedKubernetesRange } from '../../../chart/facts/support.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules give hints about the platform of the host cluster, such as GKE or k3s: components that it
 // lacks, and upgrades that it makes automatically.
@@ -19,35 +19,12 @@ const ingressEnabledPath = splitDottedPath('controlPlane.ingress.enabled')
 const ingressClassPath = splitDottedPath('controlPlane.ingress.spec.ingressClassName')
 
 /**
- * Says that the platform has no ingress-nginx, which the chart's annotations are written for. Returns null if
- * it may have it.
+ * Matches the names of Ingress classes that may stand for ingress-nginx: the empty name, `nginx`, and
+ * `webapprouting` on AKS.
  */
-function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
-  const since = firstKubernetesVersions.withoutNginx
-  // Null means that the platform has no Ingress controller, and undefined that we do not know.
-  const builtInClass = getPlatformFacts(platform).ingressClass
-  if (builtInClass === null) return t`This platform includes no Ingress controller: install one first.`
-  if (builtInClass !== undefined)
-    return t`This platform includes the Ingress class ${builtInClass}, but not ingress-nginx.`
-  if ((platform !== 'rke2' && platform !== 'aks') || isOlderKubernetesVersion(kubeVersion, since)) return null
-  const name = platform === 'rke2' ? 'RKE2' : 'AKS Automatic'
-  return t`Since ${since}, new clusters of ${name} no longer include ingress-nginx.`
-}
-
-const loadBalancerExample = (cluster: Partial<StatedClusterFacts>): RuleExample => ({
-  ...ruleExample.controlPlane({ service: { spec: { type: 'LoadBalancer' } } }),
-  cluster,
-})
-const ingressExample = (cluster: Partial<StatedClusterFacts>): RuleExample => ({
-  ...ruleExample.controlPlane({ ingress: { enabled: true, host: 'a.example.com' } }),
-  cluster,
-})
-const k3sPortExample = (port: number): RuleExample => ({
-  ...ruleExample.controlPlane({
-    service: { spec: { type: 'LoadBalancer', ports: [{ name: 'https', port, targetPort: 8443 }] } },
-  }),
-  cluster: { platform: 'k3s' },
-})
+const nginxClassPattern = /^$|nginx|webapprouting/
+const maxListedClasses = 5
+const httpsPort = 443
 
 export const platformHintRules: readonly Rule[] = [
   {
@@ -57,10 +34,10 @@ export const platformHintRules: readonly Rule[] = [
     why: 'Later versions of Kubernetes are untested, but usually work.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/maintenance-windows-and-exclusions'],
     check({ cluster: { platform, kubeVersion }, catalog }) {
-      const [, newest] = getTestedKubernetesRange(catalog.minor) ?? []
-      if (platform !== 'gke' || kubeVersion === null || !newest) return []
-      if (isOlderKubernetesVersion(kubeVersion, newest)) return []
-      const message = t`GKE upgrades automatically beyond ${newest}, the latest tested version. A maintenance exclusion delays that.`
+      const [, newestTestedVersion] = getTestedKubernetesRange(catalog.minor) ?? []
+      if (platform !== 'gke' || kubeVersion === null || !newestTestedVersion) return []
+      if (isOlderKubernetesVersion(kubeVersion, newestTestedVersion)) return []
+      const message = t`GKE upgrades automatically beyond ${newestTestedVersion}, the latest tested version. A maintenance exclusion delays that.`
       return [{ paths: [], configField: 'cluster.kubeVersion', message }]
     },
     examples: {
@@ -74,22 +51,7 @@ export const platformHintRules: readonly Rule[] = [
     title: 'The Ingress may have no controller',
     why: 'Another controller ignores the annotations for ingress-nginx, and needs its own setting for TLS passthrough.',
     docs: ['rancher/rke2-docs docs/reference/ingress_migration.md'],
-    check({ values, cluster, host }) {
-      // An empty class name may stand for ingress-nginx too. `webapprouting` is the one of AKS.
-      const nginxClassPattern = /^$|nginx|webapprouting/
-      const className = read.string(values, ingressClassPath)
-      if (!read.isTrue(values, ingressEnabledPath) || !nginxClassPattern.test(className)) return []
-      const classes = host?.ingressClasses
-      if (!classes) {
-        const message = describeMissingNginx(cluster)
-        return message === null ? [] : [{ paths: [ingressEnabledPath], message }]
-      }
-      // Other rules report a named class that is missing, and a host cluster without any.
-      if (className !== '' || classes.length === 0 || classes.some((name) => nginxClassPattern.test(name)))
-        return []
-      const message = `${t`The host cluster has no ${'IngressClass'} ${'nginx'}.`} ${t`It has ${classes.slice(0, 5).join(', ')}.`}`
-      return [{ paths: [ingressEnabledPath], title: t`No Ingress class for nginx`, message }]
-    },
+    check: checkNginxAvailable,
     examples: {
       bad: [
         ingressExample({ platform: 'k3s' }),
@@ -108,16 +70,11 @@ export const platformHintRules: readonly Rule[] = [
       'https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer',
       'https://docs.k3s.io/networking/networking-services',
     ],
-    check({ values, cluster }) {
-      if (read.string(values, serviceTypePath) !== 'LoadBalancer') return []
-      if (getPlatformFacts(cluster.platform).hasLoadBalancer === false) {
-        const message = t`This platform includes no load balancer: install one first, such as MetalLB.`
-        return [{ paths: [serviceTypePath], message }]
-      }
-      const ports = read.list(values, servicePortsPath).map((port) => read.number(port, ['port']))
-      if (cluster.platform !== 'k3s' || (ports.length > 0 && !ports.includes(443))) return []
-      const message = t`On k3s, only one load balancer can use port 443 of a node, and Traefik does by default.`
-      return [{ paths: [serviceTypePath], message }]
+    check(context) {
+      const isLoadBalancer = read.string(context.values, serviceTypePath) === 'LoadBalancer'
+      if (!isLoadBalancer) return []
+      const message = explainMissingAddress(context)
+      return message === null ? [] : [{ paths: [serviceTypePath], message }]
     },
     examples: {
       bad: [
@@ -130,3 +87,74 @@ export const platformHintRules: readonly Rule[] = [
     },
   },
 ]
+
+/** Reports an Ingress that is meant for ingress-nginx, on a host cluster that does not seem to have it. */
+function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly RawFinding[] {
+  const className = read.string(values, ingressClassPath)
+  const needsNginx = read.isTrue(values, ingressEnabledPath) && nginxClassPattern.test(className)
+  if (!needsNginx) return []
+
+  const hostClasses = host?.ingressClasses
+  if (!hostClasses) {
+    // The real classes were not read, so we judge by the platform that the user has stated.
+    const message = describeMissingNginx(cluster)
+    return message === null ? [] : [{ paths: [ingressEnabledPath], message }]
+  }
+
+  // Other rules report a named class that is missing, and a host cluster without any class.
+  if (className !== '' || hostClasses.length === 0) return []
+  if (hostClasses.some((name) => nginxClassPattern.test(name))) return []
+  const missingText = t`The host cluster has no ${'IngressClass'} ${'nginx'}.`
+  const existingText = t`It has ${hostClasses.slice(0, maxListedClasses).join(', ')}.`
+  const message = `${missingText} ${existingText}`
+  return [{ paths: [ingressEnabledPath], title: t`No Ingress class for nginx`, message }]
+}
+
+/**
+ * Says that the platform has no ingress-nginx, which the chart's annotations are written for. Returns null if
+ * the platform may have it.
+ */
+function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
+  const builtInClass = getPlatformFacts(platform).ingressClass
+  const hasNoController = builtInClass === null
+  if (hasNoController) return t`This platform includes no Ingress controller: install one first.`
+  const isBuiltInClassKnown = builtInClass !== undefined
+  if (isBuiltInClassKnown)
+    return t`This platform includes the Ingress class ${builtInClass}, but not ingress-nginx.`
+
+  const hasDroppedNginx = platform === 'rke2' || platform === 'aks'
+  const firstVersionWithoutNginx = firstKubernetesVersions.withoutNginx
+  if (!hasDroppedNginx || isOlderKubernetesVersion(kubeVersion, firstVersionWithoutNginx)) return null
+  const platformName = platform === 'rke2' ? 'RKE2' : 'AKS Automatic'
+  return t`Since ${firstVersionWithoutNginx}, new clusters of ${platformName} no longer include ingress-nginx.`
+}
+
+/**
+ * Says why a LoadBalancer Service may get no address: the platform has no load balancer, or its port is
+ * taken. Returns null if neither is expected.
+ */
+function explainMissingAddress({ values, cluster }: RuleContext): string | null {
+  if (getPlatformFacts(cluster.platform).hasLoadBalancer === false) {
+    return t`This platform includes no load balancer: install one first, such as MetalLB.`
+  }
+  const customPorts = read.list(values, servicePortsPath).map((port) => read.number(port, ['port']))
+  // Without custom ports, the Service of the chart uses port 443.
+  const usesHttpsPort = customPorts.length === 0 || customPorts.includes(httpsPort)
+  if (cluster.platform === 'k3s' && usesHttpsPort) {
+    return t`On k3s, only one load balancer can use port 443 of a node, and Traefik does by default.`
+  }
+  return null
+}
+
+function loadBalancerExample(cluster: Partial<StatedClusterFacts>): RuleExample {
+  return { ...ruleExample.controlPlane({ service: { spec: { type: 'LoadBalancer' } } }), cluster }
+}
+
+function ingressExample(cluster: Partial<StatedClusterFacts>): RuleExample {
+  return { ...ruleExample.controlPlane({ ingress: { enabled: true, host: 'a.example.com' } }), cluster }
+}
+
+function k3sPortExample(port: number): RuleExample {
+  const spec = { type: 'LoadBalancer', ports: [{ name: 'https', port, targetPort: 8443 }] }
+  return { ...ruleExample.controlPlane({ service: { spec } }), cluster: { platform: 'k3s' } }
+}

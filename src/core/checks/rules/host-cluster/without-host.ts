@@ -14,41 +14,46 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 // vCluster can run without a host cluster in two deployment modes: Standalone, as a service on Linux
 // machines, and the Docker driver, in containers on one computer. These rules check values for those modes.
-// `deploymentMode` is undefined if the control plane runs as pods.
+// The context has no `deploymentMode` if the installer creates pods, as Flux does, even if the values are
+// written for one of the two modes.
+
+const endpointPath = splitDottedPath('controlPlane.endpoint')
+const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
+const workersPath = [...dockerSection, 'nodes']
+/** These settings give the API an address. */
+const exposureSettings = ['controlPlane.service', 'controlPlane.ingress', 'controlPlane.tlsRoute']
+
+/** Matches `api.example.com:8443` and `[2001:db8::1]:8443`. */
+const endpointPattern = /^\[?(?<hostname>[^/\s]+?)\]?:\d+$/
+/** Matches `api` in `api.example.com`. */
+const firstLabelPattern = /^[^.]+/
 
 const standaloneManual = 'loft-sh/vcluster-docs deploy/control-plane/binary'
 const dockerDriverSource = 'loft-sh/vcluster pkg/cli/create_docker.go@v0.37.0-rc.1'
 
-const standaloneExample = (controlPlane: JsonObject = {}): RuleExample =>
-  ruleExample.controlPlane({ standalone: { enabled: true }, ...controlPlane })
+const deployedEtcdStore = { etcd: { deploy: { enabled: true } } }
+/**
+ * Standalone sets `standalone.enabled` itself, so its files often have only other settings of that section.
+ */
 const implicitStandaloneExample: RuleExample = {
   chart: '0.36',
   overrides: { controlPlane: { standalone: { joinNode: { enabled: false } } } },
 }
-const dockerExample = (...nodes: readonly JsonObject[]): RuleExample => ({
-  overrides: { experimental: { docker: { nodes } } },
-})
-const installWithFlux = (example: RuleExample): RuleExample => ({ ...example, cluster: { tool: 'flux' } })
-
-const formatModeName = (deploymentMode: DeploymentMode): string =>
-  deploymentMode === 'docker' ? t`The Docker driver` : 'Standalone'
 
 const installationRules: readonly Rule[] = [
   {
     id: 'standalone-install',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    // Without a deployment mode, a tool installs the file with Helm.
+    // It is a warning if the installer uses Helm, which cannot install such a file.
     severity: ({ deploymentMode }) => (deploymentMode ? 'info' : 'warning'),
     versions: { from: '0.26' },
     hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'This file is for Standalone',
     why: 'Standalone runs as a service on Linux machines, and needs no host cluster. Helm and the tools that use it cannot install it.',
     docs: [`${standaloneManual}/basics.mdx`],
-    check({ deploymentMode, overridesAsWritten, overrides, hasVclusterPlatform }) {
-      const isStandalone = deploymentMode
-        ? deploymentMode === 'standalone'
-        : read.isTrue(overridesAsWritten ?? overrides, standaloneEnabledPath)
-      if (!isStandalone || hasVclusterPlatform === true) return []
+    check(context) {
+      // vCluster Platform can manage Standalone machines, so the advice does not apply there.
+      if (!isFileForStandalone(context) || context.hasVclusterPlatform === true) return []
       const message = t`Helm does not install Standalone. Save the file as /etc/vcluster/vcluster.yaml on the machine, and run install-standalone.sh there.`
       return [{ paths: [standaloneEnabledPath], message }]
     },
@@ -66,15 +71,11 @@ const installationRules: readonly Rule[] = [
     title: 'This file is for the Docker driver',
     why: 'The vCluster CLI runs such a cluster in containers on one computer. It does not remember the values: an upgrade without the file deletes all workers with their volumes.',
     docs: [dockerDriverSource],
-    check: ({ deploymentMode }) =>
-      deploymentMode === 'docker'
-        ? [
-            {
-              paths: [dockerSection],
-              message: t`Install it with "vcluster create NAME --driver=docker --values=FILE", and keep the file for every upgrade.`,
-            },
-          ]
-        : [],
+    check({ deploymentMode }) {
+      if (deploymentMode !== 'docker') return []
+      const message = t`Install it with "vcluster create NAME --driver=docker --values=FILE", and keep the file for every upgrade.`
+      return [{ paths: [dockerSection], message }]
+    },
     examples: {
       bad: [dockerExample({ name: 'a' })],
       good: [{}, installWithFlux(dockerExample({ name: 'a' }))],
@@ -82,16 +83,17 @@ const installationRules: readonly Rule[] = [
   },
   {
     id: 'docker-only',
+    // This rule has no `alsoInDeploymentModes`, so it runs only if the installer uses Helm.
     severity: 'info',
     versions: { from: '0.31' },
     hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'Helm ignores these settings',
     why: 'Only "vcluster create --driver=docker" reads them.',
     docs: [dockerDriverSource],
-    check: ({ overrides }) =>
-      getAtPath(overrides, dockerSection) === undefined
-        ? []
-        : [{ paths: [dockerSection], message: t`Helm ignores experimental.docker.` }],
+    check({ overrides }) {
+      if (getAtPath(overrides, dockerSection) === undefined) return []
+      return [{ paths: [dockerSection], message: t`Helm ignores experimental.docker.` }]
+    },
     examples: {
       bad: [installWithFlux(dockerExample({ name: 'a' }))],
       good: [{}, dockerExample({ name: 'a' })],
@@ -99,49 +101,27 @@ const installationRules: readonly Rule[] = [
   },
 ]
 
-/**
- * A user who sets one of these expects an address for the API, so ignoring them deserves a warning. The same
- * applies to replicas.
- */
-const exposureSettings = ['controlPlane.service', 'controlPlane.ingress', 'controlPlane.tlsRoute']
-const isExposureSetting = (path: Path): boolean => exposureSettings.includes(formatPath(path))
-
 const noEffectRule: Rule = {
   id: 'without-host-no-effect',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  severity: ({ overrides }) =>
-    listHostOnlySettings(overrides).some(isExposureSetting) ||
-    getAtPath(overrides, paths.controlPlaneReplicas) !== undefined
-      ? 'warning'
-      : 'info',
+  severity: ({ overrides }) => (expectsAddressOrReplicas(overrides) ? 'warning' : 'info'),
   versions: { from: '0.26' },
   title: 'No effect without a host cluster',
   why: 'These settings describe pods and other objects on a host cluster. For one address, put a load balancer in front of port 8443. For high availability, join more control-plane machines.',
   docs: ['loft-sh/vcluster-docs configure/vcluster-yaml'],
-  check: ({ deploymentMode, overrides }) =>
-    deploymentMode
-      ? listHostOnlySettings(overrides).map((path) => ({
-          paths: [path],
-          message: t`${formatModeName(deploymentMode)} ignores ${formatPath(path)}.`,
-          fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
-        }))
-      : [],
+  check({ deploymentMode, overrides }) {
+    if (!deploymentMode) return []
+    return listHostOnlySettings(overrides).map((path) => ({
+      paths: [path],
+      message: t`${formatModeName(deploymentMode)} ignores ${formatPath(path)}.`,
+      fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
+    }))
+  },
   examples: {
     bad: [standaloneExample({ service: { spec: { type: 'LoadBalancer' } } })],
     good: [standaloneExample(), ruleExample.controlPlane({ service: { spec: { type: 'NodePort' } } })],
   },
 }
-
-const storeExample = (backingStore: JsonObject): RuleExample => standaloneExample({ backingStore })
-const deployedEtcd = { etcd: { deploy: { enabled: true } } }
-
-/** Builds a fix that replaces the store at `storePath` by SQLite, which allows only one replica. */
-export const buildSqliteFix = ({ topology }: RuleContext, storePath: Path): Fix =>
-  fix.toConfirm(
-    t`Use SQLite`,
-    editValue.unset(storePath),
-    ...(topology.controlPlaneReplicas > 1 ? [editValue.unset(paths.controlPlaneReplicas)] : []),
-  )
 
 const storeRule: Rule = {
   id: 'standalone-store',
@@ -156,37 +136,29 @@ const storeRule: Rule = {
     `${standaloneManual}/high-availability.mdx`,
   ],
   check(context) {
-    const { deploymentMode, topology, cluster } = context
-    const isDeployed = topology.store === 'deployed-etcd'
-    if (!deploymentMode || (!isDeployed && topology.store !== 'external-database')) return []
-    const storePath = isDeployed ? paths.deployedEtcdEnabled : paths.externalDatabaseEnabled
-    const embeddedEtcdFix = fix.toConfirm(
-      t`Use embedded etcd`,
-      editValue.unset(storePath),
-      editValue.set(paths.embeddedEtcdEnabled, true),
-    )
-    return [
-      {
-        paths: [storePath, standaloneEnabledPath],
-        message: isDeployed
-          ? t`${formatModeName(deploymentMode)} does not support deployed etcd.`
-          : t`One page of vCluster's manual allows an external database for Standalone, and another does not. Try it before you rely on it.`,
-        // Embedded etcd needs a licence.
-        fix: cluster.licence === 'none' ? buildSqliteFix(context, storePath) : embeddedEtcdFix,
-      },
-    ]
+    const { deploymentMode, topology } = context
+    if (!deploymentMode) return []
+    if (topology.store === 'deployed-etcd') {
+      const message = t`${formatModeName(deploymentMode)} does not support deployed etcd.`
+      return [reportUnsupportedStore(context, paths.deployedEtcdEnabled, message)]
+    }
+    if (topology.store === 'external-database') {
+      const message = t`One page of vCluster's manual allows an external database for Standalone, and another does not. Try it before you rely on it.`
+      return [reportUnsupportedStore(context, paths.externalDatabaseEnabled, message)]
+    }
+    return []
   },
   examples: {
-    bad: [storeExample(deployedEtcd), { ...storeExample(deployedEtcd), cluster: { licence: 'none' } }],
+    bad: [
+      storeExample(deployedEtcdStore),
+      { ...storeExample(deployedEtcdStore), cluster: { licence: 'none' } },
+    ],
     good: [
       storeExample({ etcd: { embedded: { enabled: true } } }),
-      ruleExample.storeAndStatefulSet(deployedEtcd),
+      ruleExample.storeAndStatefulSet(deployedEtcdStore),
     ],
   },
 }
-
-const endpointPath = splitDottedPath('controlPlane.endpoint')
-const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
 
 const endpointRule: Rule = {
   id: 'standalone-endpoint',
@@ -197,17 +169,17 @@ const endpointRule: Rule = {
   why: 'The control plane adds the host of its endpoint to the certificate of its proxy. The manual also lists it in extraSANs.',
   docs: [`${standaloneManual}/high-availability.mdx`, 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'],
   check({ deploymentMode, values }) {
-    // Takes the host from `api.example.com:8443` or `[2001:db8::1]:8443`.
-    const host = /^\[?([^/\s]+?)\]?:\d+$/.exec(read.string(values, endpointPath))?.[1]
-    const names = read.list(values, extraSansPath)
-    if (deploymentMode !== 'standalone' || host === undefined) return []
-    const wildcardName = host.replace(/^[^.]+/, '*')
-    if (names.includes(host) || names.includes(wildcardName)) return []
+    if (deploymentMode !== 'standalone') return []
+    const hostname = endpointPattern.exec(read.string(values, endpointPath))?.groups?.['hostname']
+    if (hostname === undefined) return []
+    const extraSans = read.list(values, extraSansPath)
+    const wildcardName = hostname.replace(firstLabelPattern, '*')
+    if (extraSans.includes(hostname) || extraSans.includes(wildcardName)) return []
     return [
       {
         paths: [extraSansPath, endpointPath],
-        message: t`vCluster's manual also lists ${host} in controlPlane.proxy.extraSANs, although the control plane adds it to its certificate.`,
-        fix: fix.safe(t`Add ${host}`, editValue.set(extraSansPath, [...names, host])),
+        message: t`vCluster's manual also lists ${hostname} in controlPlane.proxy.extraSANs, although the control plane adds it to its certificate.`,
+        fix: fix.safe(t`Add ${hostname}`, editValue.set(extraSansPath, [...extraSans, hostname])),
       },
     ]
   },
@@ -220,8 +192,6 @@ const endpointRule: Rule = {
   },
 }
 
-const workersPath = [...dockerSection, 'nodes']
-
 const workerNameRule: Rule = {
   id: 'docker-worker-name',
   alsoInDeploymentModes: ['standalone', 'docker'],
@@ -230,20 +200,7 @@ const workerNameRule: Rule = {
   title: 'Invalid Docker worker name',
   why: 'Each worker needs a name of its own. The CLI stops otherwise, and during an upgrade it has already stopped the cluster by then.',
   docs: [dockerDriverSource],
-  check({ deploymentMode, values, release }) {
-    if (deploymentMode !== 'docker') return []
-    const usedNames = new Set<string>()
-    return read.list(values, workersPath).flatMap((node, index): readonly RawFinding[] => {
-      const name = read.string(node, ['name'])
-      const namePaths = [[...workersPath, String(index), 'name']]
-      if (name === '') return [{ paths: namePaths, message: t`Worker ${index + 1} has no name.` }]
-      if (name === release.name)
-        return [{ paths: namePaths, message: t`${name} is the name of the cluster.` }]
-      if (usedNames.has(name)) return [{ paths: namePaths, message: t`Two workers are called ${name}.` }]
-      usedNames.add(name)
-      return []
-    })
-  },
+  check: checkWorkerNames,
   examples: {
     bad: [
       dockerExample({ ports: ['9090:9090'] }),
@@ -261,3 +218,71 @@ export const hostlessRules: readonly Rule[] = [
   endpointRule,
   workerNameRule,
 ]
+
+function isFileForStandalone({ deploymentMode, overridesAsWritten, overrides }: RuleContext): boolean {
+  if (deploymentMode) return deploymentMode === 'standalone'
+  // The installer uses Helm, but the user's file may enable Standalone all the same.
+  return read.isTrue(overridesAsWritten ?? overrides, standaloneEnabledPath)
+}
+
+/** Checks whether the user relies on an ignored setting to give the API an address or several replicas. */
+function expectsAddressOrReplicas(overrides: JsonObject): boolean {
+  const expectsAddress = listHostOnlySettings(overrides).some((path) =>
+    exposureSettings.includes(formatPath(path)),
+  )
+  return expectsAddress || getAtPath(overrides, paths.controlPlaneReplicas) !== undefined
+}
+
+function reportUnsupportedStore(context: RuleContext, storePath: Path, message: string): RawFinding {
+  const finding = { paths: [storePath, standaloneEnabledPath], message }
+  // Embedded etcd needs a licence.
+  if (context.cluster.licence === 'none') return { ...finding, fix: buildSqliteFix(context, storePath) }
+  const edits = [editValue.unset(storePath), editValue.set(paths.embeddedEtcdEnabled, true)]
+  return { ...finding, fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }
+}
+
+/** Builds a fix that replaces the store at `storePath` by SQLite, which allows only one replica. */
+export function buildSqliteFix({ topology }: RuleContext, storePath: Path): Fix {
+  const edits = [editValue.unset(storePath)]
+  if (topology.controlPlaneReplicas > 1) edits.push(editValue.unset(paths.controlPlaneReplicas))
+  return fix.toConfirm(t`Use SQLite`, ...edits)
+}
+
+function checkWorkerNames({ deploymentMode, values, release }: RuleContext): readonly RawFinding[] {
+  if (deploymentMode !== 'docker') return []
+  const usedNames = new Set<string>()
+  const findings: RawFinding[] = []
+  for (const [index, worker] of read.list(values, workersPath).entries()) {
+    const name = read.string(worker, ['name'])
+    const namePath = [...workersPath, String(index), 'name']
+    if (name === '') {
+      findings.push({ paths: [namePath], message: t`Worker ${index + 1} has no name.` })
+    } else if (name === release.name) {
+      findings.push({ paths: [namePath], message: t`${name} is the name of the cluster.` })
+    } else if (usedNames.has(name)) {
+      findings.push({ paths: [namePath], message: t`Two workers are called ${name}.` })
+    }
+    usedNames.add(name)
+  }
+  return findings
+}
+
+function formatModeName(deploymentMode: DeploymentMode): string {
+  return deploymentMode === 'docker' ? t`The Docker driver` : 'Standalone'
+}
+
+function standaloneExample(controlPlane: JsonObject = {}): RuleExample {
+  return ruleExample.controlPlane({ standalone: { enabled: true }, ...controlPlane })
+}
+
+function storeExample(backingStore: JsonObject): RuleExample {
+  return standaloneExample({ backingStore })
+}
+
+function dockerExample(...nodes: readonly JsonObject[]): RuleExample {
+  return { overrides: { experimental: { docker: { nodes } } } }
+}
+
+function installWithFlux(example: RuleExample): RuleExample {
+  return { ...example, cluster: { tool: 'flux' } }
+}

@@ -11,8 +11,8 @@ import type { RuleExample, Rule } from '../../engine/rule.ts'
 const networkPolicyEnabledPath = splitDottedPath('policies.networkPolicy.enabled')
 
 /**
- * New clusters of these platforms accept network policies, but ignore them. Sources: those of
- * `buildNetworkPolicyCheck`, and docs.siderolabs.com/kubernetes-guides/cni/flannel.
+ * New clusters of these platforms accept network policies, but ignore them. Sources: those in
+ * `cluster/needs/enforcement.ts`, and docs.siderolabs.com/kubernetes-guides/cni/flannel.
  * @checked 2026-12-27
  */
 const warningsByPlatform: Readonly<Partial<Record<Platform, () => string>>> = {
@@ -24,11 +24,6 @@ const warningsByPlatform: Readonly<Partial<Record<Platform, () => string>>> = {
     t`Flannel, the default of Talos, ignores network policies unless kubeNetworkPoliciesEnabled is set (Talos 1.13 or later).`,
 }
 
-const platformExample = (platform: Platform | null): RuleExample => ({
-  ...ruleExample.networkPolicy({}),
-  cluster: { platform },
-})
-
 export const networkEnforcementRule: Rule = {
   id: 'netpol-cni',
   severity: 'info',
@@ -39,24 +34,20 @@ export const networkEnforcementRule: Rule = {
     'https://docs.aws.amazon.com/eks/latest/userguide/cni-network-policy-configure.html',
   ],
   check({ values, cluster, confirmedRequirementIds }) {
-    if (
-      !read.isTrue(values, networkPolicyEnabledPath) ||
-      confirmedRequirementIds?.includes(enforcementCheckId)
-    )
-      return []
-    // With private nodes, the policies do not isolate tenants, and the user has no check to tick, so the
-    // finding stays a note.
-    const platformWarning = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-      ? undefined
-      : warningsByPlatform[cluster.platform ?? 'other']?.()
-    if (platformWarning !== undefined)
-      return [{ paths: [networkPolicyEnabledPath], message: platformWarning, severity: 'warning' }]
-    return [
-      {
-        paths: [networkPolicyEnabledPath],
-        message: t`The network plugin of the host cluster must support network policies.`,
-      },
-    ]
+    if (!read.isTrue(values, networkPolicyEnabledPath)) return []
+    // The user can confirm in the list of host requirements that the network plugin enforces policies.
+    const isEnforcementConfirmed = confirmedRequirementIds?.includes(enforcementCheckId)
+    if (isEnforcementConfirmed) return []
+
+    // With private nodes, the policies do not isolate tenants, and the list has no such requirement to
+    // confirm. The finding then keeps the severity `info`.
+    const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+    const formatPlatformWarning = warningsByPlatform[cluster.platform ?? 'other']
+    if (formatPlatformWarning && !hasPrivateNodes) {
+      return [{ paths: [networkPolicyEnabledPath], message: formatPlatformWarning(), severity: 'warning' }]
+    }
+    const message = t`The network plugin of the host cluster must support network policies.`
+    return [{ paths: [networkPolicyEnabledPath], message }]
   },
   examples: {
     bad: [
@@ -69,4 +60,8 @@ export const networkEnforcementRule: Rule = {
     ],
     good: [{}],
   },
+}
+
+function platformExample(platform: Platform | null): RuleExample {
+  return { ...ruleExample.networkPolicy({}), cluster: { platform } }
 }

@@ -3,81 +3,36 @@ import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 
 // The host cluster is shared with other users. These rules report sync settings that let tenants see or
 // affect too much of it, or that defeat the limits of the virtual cluster.
 
-const secretSyncPath = splitDottedPath('sync.fromHost.secrets.enabled')
+const secretsFromHostEnabledPath = splitDottedPath('sync.fromHost.secrets.enabled')
 const secretMappingsPath = splitDottedPath('sync.fromHost.secrets.mappings.byName')
-const volumeSyncPath = splitDottedPath('sync.toHost.persistentVolumes.enabled')
-const priorityClassSyncPath = splitDottedPath('sync.toHost.priorityClasses.enabled')
-const hostPriorityClassesPath = splitDottedPath('sync.fromHost.priorityClasses')
-const policySyncPath = splitDottedPath('sync.toHost.networkPolicies.enabled')
-const nodeSyncPath = splitDottedPath('sync.fromHost.nodes')
-const namespaceSwitches = ['sync.toHost.namespaces.enabled', 'experimental.multiNamespaceMode.enabled'].map(
+const volumesToHostEnabledPath = splitDottedPath('sync.toHost.persistentVolumes.enabled')
+const prioritiesToHostEnabledPath = splitDottedPath('sync.toHost.priorityClasses.enabled')
+const prioritiesFromHostPath = splitDottedPath('sync.fromHost.priorityClasses')
+const networkPoliciesToHostEnabledPath = splitDottedPath('sync.toHost.networkPolicies.enabled')
+const nodesFromHostPath = splitDottedPath('sync.fromHost.nodes')
+const nodesFromHostEnabledPath = [...nodesFromHostPath, 'enabled']
+const nodeLabelsPath = [...nodesFromHostPath, 'selector', 'labels']
+/** Each of these features spreads the workloads over several namespaces of the host cluster. */
+const multiNamespaceFeaturePaths = ['sync.toHost.namespaces', 'experimental.multiNamespaceMode'].map(
   splitDottedPath,
 )
-const syncManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/sync'
 
-const buildDisableFix = (path: Path): Fix => fix.toConfirm(t`Disable it`, editValue.set(path, false))
+/** Matches a mapping target that names one Secret, such as `shared/login`, but not `shared/*`. */
+const singleSecretPattern = /^[^/]+\/(?<secretName>[^/*]+)$/
+const syncDocsFolder = 'loft-sh/vcluster-docs configure/vcluster-yaml/sync'
 
-const enforcesPodSecurity = (values: JsonObject): boolean =>
-  ['baseline', 'restricted'].includes(read.string(values, splitDottedPath('policies.podSecurityStandard')))
-
-/** Lists the kinds of limits that the chart creates in the namespace of the release. */
-const listLimitKinds = (context: RuleContext): readonly string[] => [
-  ...(isPolicyRendered(context, policyEnabledPaths.resourceQuota) ? ['ResourceQuota'] : []),
-  ...(isPolicyRendered(context, policyEnabledPaths.limitRange) ? ['LimitRange'] : []),
-  ...(read.isTrue(context.values, splitDottedPath('policies.networkPolicy.enabled'))
-    ? ['NetworkPolicy']
-    : []),
-]
-
-/** Checks whether the values restrict tenants, which shows that they are not fully trusted. */
-const limitsTenants = (context: RuleContext): boolean =>
-  enforcesPodSecurity(context.values) || listLimitKinds(context).some((kind) => kind !== 'LimitRange')
-
-/**
- * Returns the path of the enabled setting that spreads workloads over several namespaces of the host cluster,
- * if any.
- */
-const findMultiNamespaceSwitch = (values: JsonObject): Path | undefined =>
-  namespaceSwitches.find((path) => read.isTrue(values, path))
-
-/**
- * Builds a fix that narrows a mapping to the one Secret that its target names, or else removes the mapping. A
- * mapping is `source: target`, and the empty source stands for the whole namespace of the release.
- */
-function buildNarrowMappingFix(mappings: JsonObject, key: string): Fix {
-  const target = read.string(mappings, [key])
-  // Takes `login` from `shared/login`, but nothing from `shared/*`.
-  const name = /^[^/]+\/([^/*]+)$/.exec(target)?.[1]
-  const removeEdit = editValue.unset([...secretMappingsPath, key])
-  if (key === '' && name !== undefined)
-    return fix.toConfirm(
-      t`Sync only ${name}`,
-      removeEdit,
-      editValue.set([...secretMappingsPath, `/${name}`], target),
-    )
-  // The control plane exits if the sync has no mapping.
-  const disableEdits = Object.keys(mappings).length === 1 ? [editValue.set(secretSyncPath, false)] : []
-  return fix.toConfirm(t`Remove this entry`, removeEdit, ...disableEdits)
-}
-
+// The examples share these settings.
 const enabled = { enabled: true }
-const secretMappingExample = (map: JsonObject): RuleExample => ({
-  release: { namespace: 'team' },
-  ...ruleExample.syncFromHost({ secrets: { ...enabled, mappings: { byName: map } } }),
-})
-const nodeSyncExample = (settings: JsonObject): RuleExample => ruleExample.syncFromHost({ nodes: settings })
-const hostPriorityExample = (settings: JsonObject, otherOverrides: JsonObject = {}): RuleExample =>
-  ruleExample.syncFromHost({ priorityClasses: { ...enabled, ...settings } }, otherOverrides)
-const baselinePolicy = { policies: { podSecurityStandard: 'baseline' } }
-const quotaPolicy = { policies: { resourceQuota: enabled } }
-const namespaceSync = { ...enabled, mappings: { byName: { 'team-*': 'host-*' } } }
+const baselinePodSecurity = { policies: { podSecurityStandard: 'baseline' } }
+const enabledQuota = { policies: { resourceQuota: enabled } }
+const namespaceSyncSettings = { ...enabled, mappings: { byName: { 'team-*': 'host-*' } } }
 const multiNamespace = { experimental: { multiNamespaceMode: enabled } }
 const poolLabels = { pool: 'a' }
 
@@ -90,19 +45,7 @@ const rules: readonly Rule[] = [
     title: 'The mapping exposes Secrets of a control plane',
     why: 'A mapping for a whole namespace copies every Secret in it into the virtual cluster, without exceptions.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/secrets/from_host_syncer.go@v0.36.1'],
-    check({ values, release }) {
-      const mappings = read.isTrue(values, secretSyncPath) ? read.object(values, secretMappingsPath) : {}
-      const releaseNamespaceKeys = ['', `${release.namespace}/*`]
-      return Object.keys(mappings)
-        .filter((key) => releaseNamespaceKeys.includes(key) || key === 'kube-system/*')
-        .map((key) => ({
-          paths: [[...secretMappingsPath, key]],
-          message: releaseNamespaceKeys.includes(key)
-            ? t`Tenants get every Secret in the namespace of the release, including the CA keys, the admin kubeconfig and your values. Map each Secret by name.`
-            : t`Tenants get every Secret in kube-system of the host cluster. Map each Secret by name.`,
-          fix: buildNarrowMappingFix(mappings, key),
-        }))
-    },
+    check: checkSecretMappings,
     examples: {
       bad: [
         secretMappingExample({ '': 'shared' }),
@@ -117,19 +60,14 @@ const rules: readonly Rule[] = [
     severity: 'warning',
     title: 'Synced volumes bypass Pod Security',
     why: 'Pod Security checks pods, not the PersistentVolumes behind them. Volumes from a storage class work without this sync.',
-    docs: [`${syncManual}/to-host/storage/persistent-volumes.mdx`],
-    check: ({ values }) =>
-      read.isTrue(values, volumeSyncPath) && enforcesPodSecurity(values)
-        ? [
-            {
-              paths: [volumeSyncPath],
-              message: t`Tenants can mount any path of a node through a PersistentVolume with hostPath.`,
-              fix: buildDisableFix(volumeSyncPath),
-            },
-          ]
-        : [],
+    docs: [`${syncDocsFolder}/to-host/storage/persistent-volumes.mdx`],
+    check({ values }) {
+      if (!read.isTrue(values, volumesToHostEnabledPath) || !enforcesPodSecurity(values)) return []
+      const message = t`Tenants can mount any path of a node through a PersistentVolume with hostPath.`
+      return [{ paths: [volumesToHostEnabledPath], message, fix: buildDisableFix(volumesToHostEnabledPath) }]
+    },
     examples: {
-      bad: [ruleExample.syncToHost({ persistentVolumes: enabled }, baselinePolicy)],
+      bad: [ruleExample.syncToHost({ persistentVolumes: enabled }, baselinePodSecurity)],
       good: [
         ruleExample.syncToHost(
           { persistentVolumes: enabled },
@@ -145,10 +83,10 @@ const rules: readonly Rule[] = [
     why: 'The control plane applies changes to a node in the virtual cluster to the real node.',
     docs: ['loft-sh/vcluster pkg/server/server.go@v0.36.1'],
     check({ values }) {
-      const path = [...nodeSyncPath, 'syncBackChanges']
-      if (!read.isTrue(values, [...nodeSyncPath, 'enabled']) || !read.isTrue(values, path)) return []
+      const syncBackPath = [...nodesFromHostPath, 'syncBackChanges']
+      if (!read.isTrue(values, nodesFromHostEnabledPath) || !read.isTrue(values, syncBackPath)) return []
       const message = t`Tenants can change the labels and taints of nodes, which affects everyone on the host cluster.`
-      return [{ paths: [path], message, fix: buildDisableFix(path) }]
+      return [{ paths: [syncBackPath], message, fix: buildDisableFix(syncBackPath) }]
     },
     examples: {
       bad: [nodeSyncExample({ ...enabled, syncBackChanges: true })],
@@ -161,20 +99,18 @@ const rules: readonly Rule[] = [
     title: 'Workloads can preempt other pods on the host cluster',
     why: 'Priority classes keep their value on the host cluster, up to one billion. Without synced classes, vCluster removes the priority of each pod.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/priorityclasses/translate.go@v0.36.1'],
-    check: (context) =>
-      read.isTrue(context.values, priorityClassSyncPath) && limitsTenants(context)
-        ? [
-            {
-              paths: [priorityClassSyncPath],
-              message: t`Tenants can choose a priority that evicts other pods of the host cluster.`,
-              fix: buildDisableFix(priorityClassSyncPath),
-            },
-          ]
-        : [],
+    check(context) {
+      if (!read.isTrue(context.values, prioritiesToHostEnabledPath) || !areTenantsRestricted(context))
+        return []
+      const message = t`Tenants can choose a priority that evicts other pods of the host cluster.`
+      return [
+        { paths: [prioritiesToHostEnabledPath], message, fix: buildDisableFix(prioritiesToHostEnabledPath) },
+      ]
+    },
     examples: {
       bad: [
-        ruleExample.syncToHost({ priorityClasses: enabled }, baselinePolicy),
-        ruleExample.syncToHost({ priorityClasses: enabled }, quotaPolicy),
+        ruleExample.syncToHost({ priorityClasses: enabled }, baselinePodSecurity),
+        ruleExample.syncToHost({ priorityClasses: enabled }, enabledQuota),
       ],
       good: [ruleExample.syncToHost({ priorityClasses: enabled })],
     },
@@ -186,30 +122,16 @@ const rules: readonly Rule[] = [
     title: 'Tenants can use the system priority classes',
     why: 'vCluster always accepts system-node-critical and system-cluster-critical, whatever the selector says. A ResourceQuota for these classes in the host cluster can limit their use.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
-    check(context) {
-      const { values } = context
-      const enabledPath = [...hostPriorityClassesPath, 'enabled']
-      const selectorPath = [...hostPriorityClassesPath, 'selector']
-      const hasSelector =
-        Object.keys(read.object(values, [...selectorPath, 'matchLabels'])).length > 0 ||
-        read.list(values, [...selectorPath, 'matchExpressions']).length > 0
-      if (!read.isTrue(values, enabledPath) || !(hasSelector || limitsTenants(context))) return []
-      return [
-        {
-          paths: [hasSelector ? selectorPath : enabledPath],
-          // A selector together with restricted tenants shows that the user relies on the selector.
-          ...(hasSelector && limitsTenants(context) && { severity: 'warning' }),
-          message: t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`,
-          fix: fix.toConfirm(t`Stop syncing these classes`, editValue.unset(hostPriorityClassesPath)),
-        },
-      ]
-    },
+    check: checkSystemPriorityClasses,
     examples: {
       bad: [
-        { chart: '0.36', ...hostPriorityExample({ selector: { matchLabels: poolLabels } }, baselinePolicy) },
-        hostPriorityExample({}, quotaPolicy),
+        {
+          chart: '0.36',
+          ...hostPriorityExample({ selector: { matchLabels: poolLabels } }, baselinePodSecurity),
+        },
+        hostPriorityExample({}, enabledQuota),
       ],
-      good: [hostPriorityExample({}), { overrides: baselinePolicy }],
+      good: [hostPriorityExample({}), { overrides: baselinePodSecurity }],
     },
   },
   {
@@ -222,26 +144,28 @@ const rules: readonly Rule[] = [
       'loft-sh/vcluster-docs security/shared-nodes-hardening.mdx',
     ],
     check(context) {
-      const path = findMultiNamespaceSwitch(context.values)
-      const kinds = listLimitKinds(context).join(', ')
-      if (!path || kinds === '') return []
-      const message = t`Workloads in synced namespaces are outside of your limits (${kinds}). Create these in each namespace of the host cluster.`
+      const featurePath = findMultiNamespaceFeature(context.values)
+      const limitKinds = listLimitKinds(context)
+      if (!featurePath || limitKinds.length === 0) return []
       return [
         {
-          paths: [path],
-          message,
-          fix: fix.toConfirm(t`Keep workloads in one namespace`, editValue.unset(path.slice(0, -1))),
+          paths: [[...featurePath, 'enabled']],
+          message: t`Workloads in synced namespaces are outside of your limits (${limitKinds.join(', ')}). Create these in each namespace of the host cluster.`,
+          fix: fix.toConfirm(t`Keep workloads in one namespace`, editValue.unset(featurePath)),
         },
       ]
     },
     examples: {
       bad: [
-        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }, quotaPolicy) },
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSyncSettings }, enabledQuota) },
         { chart: '0.25', overrides: { ...multiNamespace, policies: { networkPolicy: enabled } } },
       ],
       good: [
-        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }, baselinePolicy) },
-        { overrides: quotaPolicy },
+        {
+          chart: '0.36',
+          ...ruleExample.syncToHost({ namespaces: namespaceSyncSettings }, baselinePodSecurity),
+        },
+        { overrides: enabledQuota },
       ],
     },
   },
@@ -254,14 +178,9 @@ const rules: readonly Rule[] = [
       (kind) => `loft-sh/vcluster pkg/controllers/resources/${kind}/syncer.go@v0.36.1`,
     ),
     check({ values }) {
-      const allNodesPath = [...nodeSyncPath, 'selector', 'all']
-      const hasLabels = Object.keys(read.object(values, [...nodeSyncPath, 'selector', 'labels'])).length > 0
-      if (
-        !hasLabels ||
-        !read.isTrue(values, allNodesPath) ||
-        !read.isTrue(values, [...nodeSyncPath, 'enabled'])
-      )
-        return []
+      const allNodesPath = [...nodesFromHostPath, 'selector', 'all']
+      const showsAllNodes = read.isTrue(values, nodesFromHostEnabledPath) && read.isTrue(values, allNodesPath)
+      if (!showsAllNodes || !hasNodeLabels(values)) return []
       return [
         {
           paths: [allNodesPath],
@@ -285,17 +204,14 @@ const rules: readonly Rule[] = [
     why: 'A pod that names its node gets no node selector. With real nodes, vCluster accepts only nodes of the pool, and deletes pods that already run elsewhere.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
     check({ values }) {
-      const poolLabelsPath = [...nodeSyncPath, 'selector', 'labels']
-      const enabledPath = [...nodeSyncPath, 'enabled']
-      if (Object.keys(read.object(values, poolLabelsPath)).length === 0 || read.isTrue(values, enabledPath))
-        return []
+      if (!hasNodeLabels(values) || read.isTrue(values, nodesFromHostEnabledPath)) return []
       const edits = [
-        editValue.set(enabledPath, true),
-        editValue.set([...nodeSyncPath, 'clearImageStatus'], true),
+        editValue.set(nodesFromHostEnabledPath, true),
+        editValue.set([...nodesFromHostPath, 'clearImageStatus'], true),
       ]
       return [
         {
-          paths: [poolLabelsPath, enabledPath],
+          paths: [nodeLabelsPath, nodesFromHostEnabledPath],
           message: t`A pod with nodeName can run on any node of the host cluster. Sync real nodes to prevent that; pods outside the pool are then deleted.`,
           fix: fix.toConfirm(t`Sync real nodes`, ...edits),
         },
@@ -313,30 +229,149 @@ const rules: readonly Rule[] = [
     why: 'vCluster can translate a NetworkPolicy only if all workloads share one namespace of the host cluster.',
     docs: [
       'loft-sh/vcluster pkg/controllers/resources/networkpolicies/translate.go@v0.36.1',
-      `${syncManual}/to-host/advanced/namespaces.mdx`,
+      `${syncDocsFolder}/to-host/advanced/namespaces.mdx`,
     ],
     check({ values }) {
-      const path = findMultiNamespaceSwitch(values)
-      if (!path || !read.isTrue(values, policySyncPath)) return []
+      const featurePath = findMultiNamespaceFeature(values)
+      if (!featurePath || !read.isTrue(values, networkPoliciesToHostEnabledPath)) return []
       return [
         {
-          paths: [policySyncPath, path],
+          paths: [networkPoliciesToHostEnabledPath, [...featurePath, 'enabled']],
           message: t`NetworkPolicies cannot be synced to several namespaces. The first one that a tenant creates may stop the control plane.`,
-          fix: fix.toConfirm(t`Stop syncing NetworkPolicies`, editValue.set(policySyncPath, false)),
+          fix: fix.toConfirm(
+            t`Stop syncing NetworkPolicies`,
+            editValue.set(networkPoliciesToHostEnabledPath, false),
+          ),
         },
       ]
     },
     examples: {
       bad: [
-        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync, networkPolicies: enabled }) },
+        {
+          chart: '0.36',
+          ...ruleExample.syncToHost({ namespaces: namespaceSyncSettings, networkPolicies: enabled }),
+        },
         { chart: '0.20', ...ruleExample.syncToHost({ networkPolicies: enabled }, multiNamespace) },
       ],
       good: [
         ruleExample.syncToHost({ networkPolicies: enabled }),
-        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }) },
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSyncSettings }) },
       ],
     },
   },
 ]
 
 export const sharedHostRules = rules.map(skipWithPrivateNodes)
+
+/**
+ * Reports mappings that copy all Secrets of the release's namespace or of kube-system. A mapping has the form
+ * `source: target`.
+ */
+function checkSecretMappings({ values, release }: RuleContext): readonly RawFinding[] {
+  if (!read.isTrue(values, secretsFromHostEnabledPath)) return []
+  const mappings = read.object(values, secretMappingsPath)
+  const findings: RawFinding[] = []
+  for (const source of Object.keys(mappings)) {
+    // The empty source also stands for the whole namespace of the release.
+    const isReleaseNamespace = source === '' || source === `${release.namespace}/*`
+    if (!isReleaseNamespace && source !== 'kube-system/*') continue
+    const message = isReleaseNamespace
+      ? t`Tenants get every Secret in the namespace of the release, including the CA keys, the admin kubeconfig and your values. Map each Secret by name.`
+      : t`Tenants get every Secret in kube-system of the host cluster. Map each Secret by name.`
+    findings.push({
+      paths: [[...secretMappingsPath, source]],
+      message,
+      fix: buildNarrowMappingFix(mappings, source),
+    })
+  }
+  return findings
+}
+
+/**
+ * Builds a fix that narrows a mapping to the one Secret that its target names, or else removes the mapping.
+ */
+function buildNarrowMappingFix(mappings: JsonObject, source: string): Fix {
+  const target = read.string(mappings, [source])
+  const secretName = singleSecretPattern.exec(target)?.groups?.['secretName']
+  const edits = [editValue.unset([...secretMappingsPath, source])]
+  if (source === '' && secretName !== undefined) {
+    // A source without a namespace, such as `/login`, means a Secret in the namespace of the release.
+    edits.push(editValue.set([...secretMappingsPath, `/${secretName}`], target))
+    return fix.toConfirm(t`Sync only ${secretName}`, ...edits)
+  }
+  // The control plane exits if the sync is enabled without a mapping.
+  const isLastMapping = Object.keys(mappings).length === 1
+  if (isLastMapping) edits.push(editValue.set(secretsFromHostEnabledPath, false))
+  return fix.toConfirm(t`Remove this entry`, ...edits)
+}
+
+/** Reports that tenants get the system priority classes, if the user seems to want to prevent that. */
+function checkSystemPriorityClasses(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  const enabledPath = [...prioritiesFromHostPath, 'enabled']
+  if (!read.isTrue(values, enabledPath)) return []
+  const selectorPath = [...prioritiesFromHostPath, 'selector']
+  const hasSelector =
+    Object.keys(read.object(values, [...selectorPath, 'matchLabels'])).length > 0 ||
+    read.list(values, [...selectorPath, 'matchExpressions']).length > 0
+  const hasRestrictions = areTenantsRestricted(context)
+  if (!hasSelector && !hasRestrictions) return []
+
+  const paths = [hasSelector ? selectorPath : enabledPath]
+  const message = t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`
+  const stopSyncFix = fix.toConfirm(t`Stop syncing these classes`, editValue.unset(prioritiesFromHostPath))
+  const reliesOnSelector = hasSelector && hasRestrictions
+  if (reliesOnSelector) return [{ paths, severity: 'warning', message, fix: stopSyncFix }]
+  return [{ paths, message, fix: stopSyncFix }]
+}
+
+/**
+ * Checks whether the values restrict tenants, which shows that they are not fully trusted. A LimitRange alone
+ * does not show that, because it mainly provides default requests and limits.
+ */
+function areTenantsRestricted(context: RuleContext): boolean {
+  return enforcesPodSecurity(context.values) || listLimitKinds(context).some((kind) => kind !== 'LimitRange')
+}
+
+function enforcesPodSecurity(values: JsonObject): boolean {
+  const level = read.string(values, splitDottedPath('policies.podSecurityStandard'))
+  return level === 'baseline' || level === 'restricted'
+}
+
+/** Lists the kinds of limiting objects that the chart creates in the namespace of the release. */
+function listLimitKinds(context: RuleContext): readonly string[] {
+  const kinds: string[] = []
+  if (isPolicyRendered(context, policyEnabledPaths.resourceQuota)) kinds.push('ResourceQuota')
+  if (isPolicyRendered(context, policyEnabledPaths.limitRange)) kinds.push('LimitRange')
+  if (read.isTrue(context.values, splitDottedPath('policies.networkPolicy.enabled')))
+    kinds.push('NetworkPolicy')
+  return kinds
+}
+
+function findMultiNamespaceFeature(values: JsonObject): Path | undefined {
+  return multiNamespaceFeaturePaths.find((featurePath) => read.isTrue(values, [...featurePath, 'enabled']))
+}
+
+/** Checks whether labels select the nodes of the host cluster that tenants may use. */
+function hasNodeLabels(values: JsonObject): boolean {
+  return Object.keys(read.object(values, nodeLabelsPath)).length > 0
+}
+
+function buildDisableFix(path: Path): Fix {
+  return fix.toConfirm(t`Disable it`, editValue.set(path, false))
+}
+
+function secretMappingExample(mappings: JsonObject): RuleExample {
+  return {
+    release: { namespace: 'team' },
+    ...ruleExample.syncFromHost({ secrets: { ...enabled, mappings: { byName: mappings } } }),
+  }
+}
+
+function nodeSyncExample(settings: JsonObject): RuleExample {
+  return ruleExample.syncFromHost({ nodes: settings })
+}
+
+function hostPriorityExample(settings: JsonObject, otherOverrides: JsonObject = {}): RuleExample {
+  return ruleExample.syncFromHost({ priorityClasses: { ...enabled, ...settings } }, otherOverrides)
+}

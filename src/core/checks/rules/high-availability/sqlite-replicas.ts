@@ -1,0 +1,151 @@
+import { t } from '../../../../i18n/index.ts'
+import { paths } from '../../../cluster/topology/paths.ts'
+import { storeEnabledPaths } from '../../../cluster/topology/stores.ts'
+import { ruleExample } from '../../engine/example.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
+
+// This rule reports several control-plane replicas on SQLite, the default store, whose file they cannot
+// share.
+
+/** Later charts exit at startup if there are several replicas and `backingStore` selects SQLite. */
+const lastMinorWithoutReplicaCheck = 20
+
+export const sqliteReplicasRule: Rule = {
+  id: 'ha-sqlite-replicas',
+  alsoInDeploymentModes: ['standalone', 'docker'],
+  severity: (context) => (hasLegacyExternalStore(context) ? 'warning' : 'error'),
+  skipIfAmbiguous: 'store',
+  hidesAllFindingsOf: [
+    'coredns-single',
+    'cp-antiaffinity-missing',
+    'ha-lease-order',
+    'ha-lease-positive',
+    'ha-lease-slow',
+    'ha-lease-tight',
+    'ha-lease-unused',
+    'ha-renew-retry',
+    'pdb-missing',
+  ],
+  title: 'SQLite allows one replica',
+  why: 'SQLite is a file in one pod, which other pods cannot share. Since 0.21, every pod exits at startup. In 0.20, each replica has different data.',
+  docs: [
+    'loft-sh/vcluster pkg/config/validation.go@v0.36.1',
+    'loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1',
+  ],
+  check(context) {
+    const { topology, chartMinor, deploymentMode } = context
+    const { declaredStore, controlPlaneReplicas } = topology
+    if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
+    if (hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck) return []
+    if (hasLegacyExternalStore(context)) return [reportLegacyExternalStore(controlPlaneReplicas)]
+    if (deploymentMode) return [reportReplicasWithoutPods(controlPlaneReplicas)]
+    const message = describeSqliteReplicas(context)
+    return [{ paths: [paths.controlPlaneReplicas], message, ...buildStoreOrReplicaFixes(context) }]
+  },
+  examples: {
+    bad: [
+      ruleExample.statefulSet({ highAvailability: { replicas: 3 } }),
+      ruleExample.storeAndStatefulSet(
+        { database: { embedded: { enabled: true } } },
+        { highAvailability: { replicas: 2 } },
+      ),
+      ...['0.20', '0.21'].map((chart) => ({
+        chart,
+        ...ruleExample.statefulSet({ highAvailability: { replicas: 2 } }),
+      })),
+      {
+        chart: '0.36',
+        ...ruleExample.controlPlane({
+          standalone: { enabled: true },
+          statefulSet: { highAvailability: { replicas: 2 } },
+        }),
+      },
+    ],
+    good: [
+      {},
+      ruleExample.storeAndStatefulSet(
+        { etcd: { deploy: { enabled: true } } },
+        { highAvailability: { replicas: 3 } },
+      ),
+    ],
+  },
+}
+
+/**
+ * Given that `backingStore` selects SQLite, checks whether a data source or a k3s flag points to an external
+ * store all the same. Replicas can share such a store.
+ */
+function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
+  return topology.store !== 'sqlite'
+}
+
+/**
+ * Checks whether such an external store comes from values that were converted from a chart before 0.20.
+ * Several replicas work with that old chart, and fail only after an upgrade.
+ */
+function hasLegacyExternalStore(context: RuleContext): boolean {
+  return Boolean(context.convertedFromDistro) && hasUndeclaredExternalStore(context)
+}
+
+function reportLegacyExternalStore(replicas: number): RawFinding {
+  return {
+    paths: [paths.controlPlaneReplicas],
+    message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
+  }
+}
+
+/** Reports replicas with Standalone or the Docker driver, where the control plane does not run as pods. */
+function reportReplicasWithoutPods(replicas: number): RawFinding {
+  return {
+    paths: [paths.controlPlaneReplicas],
+    message: t`With SQLite and ${replicas} replicas, the control plane exits at startup, although this number adds no machines.`,
+    fix: fix.toConfirm(t`Remove it`, editValue.unset(paths.controlPlaneReplicas)),
+  }
+}
+
+function describeSqliteReplicas(context: RuleContext): string {
+  const replicas = context.topology.controlPlaneReplicas
+  if (context.chartMinor === lastMinorWithoutReplicaCheck) {
+    return t`Each of the ${replicas} replicas would have its own SQLite file with different data.`
+  }
+  if (hasUndeclaredExternalStore(context)) {
+    return t`${replicas} replicas need a store in backingStore: every pod exits at startup.`
+  }
+  return t`${replicas} replicas cannot share one SQLite file: every pod exits at startup.`
+}
+
+/** Offers three fixes, the most likely one as the main fix: deployed etcd, embedded etcd, or one replica. */
+function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' | 'alternatives'> {
+  const { topology, runningCluster, values } = context
+  const disableStoreEdits = topology.enabledStores.map((store) => editValue.unset(storeEnabledPaths[store]))
+  const deployedEtcdFix = fix.toConfirm(
+    chooseDeployedEtcdFixTitle(context),
+    ...disableStoreEdits,
+    editValue.set(paths.deployedEtcdEnabled, true),
+    editValue.set(paths.etcdReplicas, 3),
+    editValue.set(paths.controlPlaneReplicas, 3),
+  )
+  const embeddedEtcdFix = fix.toConfirm(
+    t`Use embedded etcd with 3 replicas`,
+    ...disableStoreEdits,
+    editValue.set(paths.embeddedEtcdEnabled, true),
+    editValue.set(paths.controlPlaneReplicas, 3),
+  )
+  const oneReplicaFix = fix.toConfirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
+
+  // The declared store is SQLite here, so an enabled store means that the user has enabled SQLite explicitly.
+  const isSqliteExplicit = topology.enabledStores.length > 0
+  const shouldKeepSqlite = runningCluster !== null || isSqliteExplicit
+  if (shouldKeepSqlite) return { fix: oneReplicaFix, alternatives: [embeddedEtcdFix, deployedEtcdFix] }
+  return { fix: deployedEtcdFix, alternatives: [embeddedEtcdFix, oneReplicaFix] }
+}
+
+/**
+ * When the web page applies the fix to a new virtual cluster, it adds edits of its own that spread the pods
+ * and create disruption budgets. The title then promises more.
+ */
+function chooseDeployedEtcdFixTitle({ isInWebPage, runningCluster }: RuleContext): string {
+  const doesPageExtendFix = isInWebPage && !runningCluster
+  return doesPageExtendFix ? t`Make it highly available` : t`Use deployed etcd with 3 members`
+}

@@ -1,0 +1,227 @@
+import { t } from '../../../../i18n/index.ts'
+import {
+  policyEnabledPaths,
+  type ContainerWithResources,
+  readResourceAmount,
+  listContainersWithResources,
+  computeResourceNames,
+} from '../../../cluster/topology/resources.ts'
+import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
+import type { Json } from '../../../text/json.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
+import type { RuleContext, RawFinding } from '../../engine/rule.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
+import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
+
+// The chart's LimitRange and ResourceQuota are meant for tenants, but also apply to the containers of the
+// virtual cluster itself. These functions report containers that they would starve or reject. The rules that
+// call them are in `limits.ts`.
+
+/** One resource of one container, such as the `memory` of etcd. */
+interface ContainerResource {
+  readonly container: ContainerWithResources
+  readonly resource: string
+}
+
+/** If a quota has one of the `quotaKeys`, every container must set this request or limit. */
+interface QuotaRequirement {
+  readonly kind: 'requests' | 'limits'
+  readonly resource: string
+  readonly quotaKeys: readonly string[]
+}
+
+const limitRangePath = splitDottedPath('policies.limitRange')
+const quotaPath = splitDottedPath('policies.resourceQuota.quota')
+
+/** These limits leave room for the usual load. */
+export const recommendedLimits: Partial<
+  Record<ContainerWithResources['componentName'], Readonly<Record<string, string>>>
+> = {
+  'control plane': { cpu: '2', memory: '2Gi' },
+  etcd: { cpu: '1', memory: '2Gi' },
+}
+
+/** Source: kubernetes/kubernetes pkg/quota/v1/evaluator/core/pods.go@v1.34.3. */
+const quotaRequirements: readonly QuotaRequirement[] = [
+  { kind: 'limits', resource: 'cpu', quotaKeys: ['limits.cpu'] },
+  { kind: 'limits', resource: 'memory', quotaKeys: ['limits.memory'] },
+  { kind: 'requests', resource: 'cpu', quotaKeys: ['requests.cpu', 'cpu'] },
+  { kind: 'requests', resource: 'memory', quotaKeys: ['requests.memory', 'memory'] },
+]
+
+/**
+ * Checks whether a limit, in cores or bytes, is so low that the control plane may restart. It has been seen
+ * to lose its leader lease with 500m CPU, and it uses about 560 MiB when idle.
+ */
+export function starvesControlPlane(resource: string, amount: number): boolean {
+  if (resource === 'cpu') return amount < 1
+  return resource === 'memory' && amount < bytesPerGibibyte
+}
+
+/** Reports the containers, other than CoreDNS, that request more than the default limit which they get. */
+export function reportDefaultLimitsBelowRequests(context: RuleContext): readonly RawFinding[] {
+  return listContainerResources(context)
+    .filter(({ container }) => container.componentName !== 'CoreDNS')
+    .flatMap((containerResource) => checkDefaultCoversRequest(context, containerResource))
+}
+
+function checkDefaultCoversRequest(
+  context: RuleContext,
+  { container, resource }: ContainerResource,
+): readonly RawFinding[] {
+  const request = readResourceAmount(context, container, 'requests', resource)
+  const limit = readResourceAmount(context, container, 'limits', resource)
+  const defaultLimit = readLimitRangeValue(context, 'default', resource)
+  const defaultAmount = quantityToNumber(defaultLimit)
+  const hasOwnLimit = limit.rawValue !== undefined
+  if (hasOwnLimit || request.amount === null || defaultAmount === null) return []
+  if (request.amount <= defaultAmount) return []
+
+  const requestText = formatValueForMessage(request.rawValue)
+  return [
+    {
+      paths: [limit.path, request.path],
+      message: t`The LimitRange limits ${formatComponentName(container)} to ${formatValueForMessage(defaultLimit)} ${resource}, below its request of ${requestText}.`,
+      fix: fix.safe(t`Set the limit to ${requestText}`, editValue.set(limit.path, request.rawValue ?? '')),
+    },
+  ]
+}
+
+/** Reports where the control plane or etcd gets a default limit that is below the recommended one. */
+export function reportLowDefaultLimits(context: RuleContext): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const container of listContainersWithResources(context)) {
+    for (const [resource, recommendedLimit] of Object.entries(
+      recommendedLimits[container.componentName] ?? {},
+    )) {
+      findings.push(...checkDefaultIsEnough(context, { container, resource }, recommendedLimit))
+    }
+  }
+  return findings
+}
+
+function checkDefaultIsEnough(
+  context: RuleContext,
+  { container, resource }: ContainerResource,
+  recommendedLimit: string,
+): readonly RawFinding[] {
+  const limit = readResourceAmount(context, container, 'limits', resource)
+  const defaultLimit = readLimitRangeValue(context, 'default', resource)
+  const defaultAmount = quantityToNumber(defaultLimit)
+  const recommendedAmount = quantityToNumber(recommendedLimit) ?? 0
+  const hasOwnLimit = limit.rawValue !== undefined
+  if (hasOwnLimit || defaultAmount === null || defaultAmount >= recommendedAmount) return []
+
+  const isEtcd = container.componentName === 'etcd'
+  let finding: RawFinding = {
+    paths: [limit.path, policyEnabledPaths.limitRange],
+    message: isEtcd
+      ? t`etcd gets the default limit of ${formatValueForMessage(defaultLimit)} ${resource}.`
+      : t`The control plane gets the default limit of ${formatValueForMessage(defaultLimit)} ${resource}.`,
+  }
+  if (!isEtcd && starvesControlPlane(resource, defaultAmount)) finding = { ...finding, severity: 'warning' }
+
+  const requestAmount = readResourceAmount(context, container, 'requests', resource).amount ?? 0
+  const doesRequestFitRecommendation = requestAmount <= recommendedAmount
+  if (!doesRequestFitRecommendation) return [finding]
+  const setLimitEdit = editValue.set(limit.path, recommendedLimit)
+  return [{ ...finding, fix: fix.safe(t`Set the limit to ${recommendedLimit} ${resource}`, setLimitEdit) }]
+}
+
+/** Reports the containers that lack a request or limit which the quota requires. */
+export function reportAmountsRequiredByQuota(context: RuleContext): readonly RawFinding[] {
+  const quota = read.object(context.values, quotaPath)
+  const requirements = quotaRequirements.filter(({ quotaKeys }) =>
+    quotaKeys.some((key) => quota[key] !== undefined && quota[key] !== null),
+  )
+  return listContainersWithResources(context).flatMap((container) =>
+    checkQuotaRequirements(context, container, requirements),
+  )
+}
+
+function checkQuotaRequirements(
+  context: RuleContext,
+  container: ContainerWithResources,
+  requirements: readonly QuotaRequirement[],
+): readonly RawFinding[] {
+  const unmetRequirements = requirements.filter(({ kind, resource }) => {
+    const isSet = readResourceAmount(context, container, kind, resource).rawValue !== undefined
+    // Kubernetes uses the limit as the request if only the limit is set.
+    const hasLimit = readResourceAmount(context, container, 'limits', resource).rawValue !== undefined
+    return !isSet && !hasLimit
+  })
+  const [firstUnmet] = unmetRequirements
+  if (!firstUnmet) return []
+  const missingNames = unmetRequirements.map(({ kind, resource }) => `${kind}.${resource}`).join(', ')
+  return [
+    {
+      paths: [[...container.path, firstUnmet.kind, firstUnmet.resource], policyEnabledPaths.limitRange],
+      message: t`No pod is created: ${formatComponentName(container)} has no ${missingNames}, which the quota requires.`,
+      fix: fix.toConfirm(t`Enable the LimitRange`, editValue.set(policyEnabledPaths.limitRange, true)),
+    },
+  ]
+}
+
+/**
+ * Reports each resource of a container that is below the `min` of the LimitRange, or else above its `max`.
+ */
+export function reportAmountsOutsideLimitRange(context: RuleContext): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const containerResource of listContainerResources(context)) {
+    const finding =
+      findRequestBelowMin(context, containerResource) ?? findLimitAboveMax(context, containerResource)
+    if (finding) findings.push(finding)
+  }
+  return findings
+}
+
+function findRequestBelowMin(
+  context: RuleContext,
+  { container, resource }: ContainerResource,
+): RawFinding | null {
+  const min = readLimitRangeValue(context, 'min', resource)
+  const minAmount = quantityToNumber(min)
+  const request = readResourceAmount(context, container, 'requests', resource)
+  const limit = readResourceAmount(context, container, 'limits', resource)
+  const defaultRequest = readLimitRangeValue(context, 'defaultRequest', resource)
+  const effectiveRequest = request.amount ?? limit.amount ?? quantityToNumber(defaultRequest)
+  const isBelowMin = minAmount !== null && effectiveRequest !== null && effectiveRequest < minAmount
+  if (!isBelowMin) return null
+  return {
+    paths: [request.path, [...limitRangePath, 'min', resource]],
+    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} requests less ${resource} than ${formatValueForMessage(min)}.`,
+    fix: fix.toConfirm(t`Request ${formatValueForMessage(min)}`, editValue.set(request.path, min ?? '')),
+  }
+}
+
+function findLimitAboveMax(
+  context: RuleContext,
+  { container, resource }: ContainerResource,
+): RawFinding | null {
+  const max = readLimitRangeValue(context, 'max', resource)
+  const maxAmount = quantityToNumber(max)
+  const limit = readResourceAmount(context, container, 'limits', resource)
+  const effectiveLimit = limit.amount ?? quantityToNumber(readLimitRangeValue(context, 'default', resource))
+  const isAboveMax = maxAmount !== null && effectiveLimit !== null && effectiveLimit > maxAmount
+  if (!isAboveMax) return null
+  return {
+    paths: [limit.path, [...limitRangePath, 'max', resource]],
+    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} has a higher ${resource} limit than ${formatValueForMessage(max)}.`,
+  }
+}
+
+/** Lists CPU, memory and ephemeral storage for each container of the virtual cluster itself. */
+function listContainerResources(context: RuleContext): readonly ContainerResource[] {
+  return listContainersWithResources(context).flatMap((container) =>
+    computeResourceNames.map((resource) => ({ container, resource })),
+  )
+}
+
+/** Reads a setting such as `policies.limitRange.min.cpu`. The section `default` has the default limits. */
+function readLimitRangeValue(
+  { values }: RuleContext,
+  section: 'min' | 'max' | 'default' | 'defaultRequest',
+  resource: string,
+): Json | undefined {
+  return getAtPath(values, [...limitRangePath, section, resource])
+}

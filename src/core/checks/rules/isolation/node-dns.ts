@@ -1,0 +1,99 @@
+import { t } from '../../../../i18n/index.ts'
+import { dnsEgress } from '../../../chart/facts/cloud-networks.ts'
+import type { Platform } from '../../../chart/facts/platform.ts'
+import type { Json } from '../../../text/json.ts'
+import { splitDottedPath, read } from '../../../text/values/tree.ts'
+import {
+  allowsPort,
+  buildAllowEgressFix,
+  readEgressRules,
+  hasOnlyChartPolicies,
+  allowsEgressToRange,
+  type PolicySide,
+  publicEgressReaches,
+  readPeerRanges,
+  linkLocalCidr,
+  firstMinorWithPolicySections,
+} from './egress.ts'
+import type { RawFinding, RuleContext } from '../../engine/rule.ts'
+
+// The network policies of the chart allow DNS only to the kube-dns pods, but EKS, GKE and AKS may answer
+// queries on the node instead. This file checks whether the control plane and the workloads of tenants (the
+// two "sides" of the policies) can reach such a resolver.
+
+const networkPolicyEnabledPath = splitDottedPath('policies.networkPolicy.enabled')
+const dnsPort = 53
+const eksAutoModeCsiDriver = 'ebs.csi.eks.amazonaws.com'
+
+const nodeDnsExplanations: Readonly<Partial<Record<Platform, () => string>>> = {
+  eks: () => t`On the nodes of EKS Auto Mode, DNS does not run in kube-dns pods.`,
+  gke: () => t`With Cloud DNS or NodeLocal DNSCache, as on Autopilot, pods do not query kube-dns.`,
+  aks: () => t`With LocalDNS, as on AKS Automatic, pods do not query kube-dns.`,
+}
+
+export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding[] {
+  const platform = context.cluster.platform ?? 'other'
+  const explainNodeDns = nodeDnsExplanations[platform]
+  const requiredEgressRule = dnsEgress[platform]
+  if (!explainNodeDns || !requiredEgressRule || !hasOnlyChartPolicies(context)) return []
+  const blockedSides = findSidesWithoutDns(context, readPeerRanges(requiredEgressRule))
+  if (blockedSides.length === 0) return []
+
+  const effect = blockedSides.includes('controlPlane')
+    ? t`The control plane then cannot resolve names: allow egress to port 53.`
+    : t`CoreDNS then cannot reach the DNS of the host cluster: allow egress to port 53.`
+  // With SQLite, the control plane has no store to look up by name.
+  const wouldCauseOutage = blockedSides.includes('workload') || context.topology.store !== 'sqlite'
+  return [
+    {
+      paths: [networkPolicyEnabledPath],
+      severity: isNodeDnsLikely(context) && wouldCauseOutage ? 'warning' : 'info',
+      message: `${explainNodeDns()} ${effect}`,
+      fix: buildAllowEgressFix(context, t`Allow DNS`, blockedSides, requiredEgressRule),
+    },
+  ]
+}
+
+/**
+ * A resolver on the node is assumed on every GKE cluster, and on EKS only if it is known to use Auto Mode.
+ */
+function isNodeDnsLikely({ cluster, host }: RuleContext): boolean {
+  const isEksAutoMode = host?.csiDrivers?.includes(eksAutoModeCsiDriver) === true
+  return cluster.platform === 'gke' || isEksAutoMode
+}
+
+/**
+ * Lists the sides that cannot reach a resolver on the node. `resolverRanges` are the CIDR ranges in which the
+ * platform may have it.
+ */
+function findSidesWithoutDns(context: RuleContext, resolverRanges: readonly string[]): readonly PolicySide[] {
+  const sides: PolicySide[] = ['controlPlane']
+  if (doWorkloadsNeedDnsRule(context)) sides.push('workload')
+  return sides.filter((side) => {
+    const egressRules = readEgressRules(context, side)
+    return !egressRules.some((egressRule) => allowsNodeDns(egressRule, resolverRanges))
+  })
+}
+
+function doWorkloadsNeedDnsRule(context: RuleContext): boolean {
+  // Older charts let workloads use port 53 anywhere.
+  if (context.chartMinor < firstMinorWithPolicySections) return false
+  // The policies do not apply to workloads on private nodes.
+  if (read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))) return false
+  // The resolvers of GKE and AKS have link-local addresses, which public egress may include already.
+  const hasLinkLocalResolver = context.cluster.platform !== 'eks'
+  const canReachResolver = hasLinkLocalResolver && publicEgressReaches(context, linkLocalCidr)
+  return !canReachResolver
+}
+
+/** Checks whether an egress rule allows DNS to a resolver on the node, by its address or by its pod label. */
+function allowsNodeDns(egressRule: Json, resolverRanges: readonly string[]): boolean {
+  const ranges = [linkLocalCidr]
+  // A rule without ports counts only for link-local addresses.
+  const hasPorts = read.list(egressRule, ['ports']).length > 0
+  if (hasPorts) ranges.push(...resolverRanges.filter((range) => range !== ''))
+  if (ranges.some((range) => allowsEgressToRange(egressRule, range, dnsPort))) return true
+
+  const mentionsDnsCachePods = JSON.stringify(egressRule).includes('node-local-dns')
+  return mentionsDnsCachePods && allowsPort(egressRule, dnsPort)
+}
