@@ -36,7 +36,7 @@ const { values: options, positionals } = parseArgs({
 const [path = ''] = positionals
 if (!path) throw new Error('usage: helm-check CHART [--runs N] [--seed N] [--cases FILE] [--record FILE]')
 
-const opened = await openChart(path, true)
+const opened = await openChart(path, { acceptsAnyChart: true })
 
 /** Masks values that differ between two runs of Helm, because they are random. */
 function masked(value: unknown, first: unknown, second: unknown): unknown {

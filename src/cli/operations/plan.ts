@@ -7,10 +7,10 @@ import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { type LoadedChange, loadChange } from '../plan/load-change.ts'
 import type { ChangeInput } from '../plan/options.ts'
 import { type ReleaseReplacement, toReplacementJson, findReplacement } from '../plan/replacement.ts'
-import { describeHeaderVersions } from '../plan/sides.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
 import { stripVersionPrefix } from '../built-in-charts.ts'
+import { describeHeaderVersions } from '../plan/header-comments.ts'
 
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
 

@@ -24,20 +24,18 @@ import {
   type Assumed,
   listAssumedFacts,
   loadSideCharts,
-  describeHeaderVersions,
   firstCurrentMinor,
-  type HeaderVersions,
   getSupportedVersion,
   resolveRelease,
   type PlanSide,
   readRunningSide,
   readSide,
-  resolveHeaders,
 } from './sides.ts'
 import type { InstallerDetails, Config } from '../../core/config.ts'
 import { getInputName } from '../read-input.ts'
 import { readReleaseContext } from '../lint/release-context.ts'
 import { addTeamDefaults } from '../team-options.ts'
+import { resolveHeaders, type HeaderVersions, describeHeaderVersions } from './header-comments.ts'
 
 // Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
 // chart versions, release names and installer.
@@ -103,7 +101,7 @@ export async function loadChange(io: ReadingIo, input: ChangeInput): Promise<Loa
   const sides = await readSides(io, options)
   if (!sides) return null
   const optionsWithVersions = addChartVersions(options, explicitOptions.chart, sides)
-  const [runningChart, newChart] = await loadSideCharts(
+  const { runningChart, newChart } = await loadSideCharts(
     optionsWithVersions,
     sides.runningSide,
     sides.newSideWithSetFlags,
@@ -140,19 +138,23 @@ async function readSides(io: ReadingIo, options: ChangeInput): Promise<ChangeSid
   if (!fromFiles) return null
   const toFiles = await readSide(io, '--to', options.to)
   if (!toFiles) return null
-  const { running, written, headerVersions } = resolveHeaders(options, fromFiles.running, toFiles)
+  const { runningSide, newSide, versionsFromComments } = resolveHeaders(
+    options,
+    fromFiles.runningSide,
+    toFiles,
+  )
   // There is no wrapper chart here, so the flags apply to the top level of the values.
   const { imported: newSideWithSetFlags } = await applySetFlags(io, options, {
-    imported: written,
+    imported: newSide,
     vclusterPath: [],
     wrapperValues: {},
   })
   return {
-    runningSide: running,
-    hasLegacyRunningValues: fromFiles.isOld,
-    newSideAsWritten: written,
+    runningSide,
+    hasLegacyRunningValues: fromFiles.hasLegacyValues,
+    newSideAsWritten: newSide,
     newSideWithSetFlags,
-    versionsFromComments: headerVersions,
+    versionsFromComments,
   }
 }
 

@@ -5,30 +5,40 @@ import type { ClusterDifference } from '../../repositories/index.ts'
  * Says what happens to a virtual cluster whose files are removed from the repository. That depends on its
  * installer, and on settings that protect it from deletion.
  */
-export function describeRemoval({
-  state: { isInstallerFound, identity, importedRelease },
-  removal,
-}: ClusterDifference): string {
-  if (isInstallerFound === false) return 'Its file is removed. We did not find what installed it'
-  if (removal) {
-    // Flux or Argo CD installs it. `by` is the object that decides the outcome, through its `setting`.
-    const { kind, by, setting } = removal
-    const object = `the ${by.kind} ${by.name}`
-    return {
-      uninstalled: `Removed: ${by.kind === 'Application' ? 'Argo CD' : 'Flux'} will uninstall it`,
-      kept: `Removed, but it keeps running unless its namespace is deleted: ${object} has ${setting}`,
-      'by-hand': `Removed: it is uninstalled when someone prunes ${object}`,
-      'by-policy': `Removed, but it keeps running unless the controller's policy overrides ${setting} of ${object}`,
-      unowned: `Removed: it is uninstalled when ${object} is deleted. These files do not show what applies that`,
-    }[kind]
-  }
-  // `prevent_destroy` protects nothing once its block is removed (Terraform manual, "lifecycle").
-  if (identity.tool === 'terraform')
-    return importedRelease.installer?.isProtected
+export function describeRemoval({ state: removedRelease, removal }: ClusterDifference): string {
+  // The field is optional, and a missing value does not mean that the installer is unknown.
+  const isInstallerUnknown = removedRelease.isInstallerFound === false
+  if (isInstallerUnknown) return 'Its file is removed. We did not find what installed it'
+  if (removal) return describeGitOpsRemoval(removal)
+
+  const installerId = removedRelease.identity.tool
+  if (installerId === 'terraform') {
+    // `prevent_destroy` protects nothing once its block is removed (Terraform manual, "lifecycle").
+    return removedRelease.importedRelease.installer?.isProtected
       ? 'Removed: Terraform refuses the plan while its block has prevent_destroy. Without that block or setting, it is uninstalled'
       : 'Removed: Terraform will uninstall it'
-  // A script that no longer names a release leaves it running.
-  return identity.tool === undefined || installerTraitsById[identity.tool].isCommand
-    ? 'Removed from the repository'
-    : 'Removed: its tool may uninstall it. These files do not show what applies it'
+  }
+  // A release that a command has installed keeps running when the command is removed from its script.
+  const isInstalledByCommand = installerId === undefined || installerTraitsById[installerId].isCommand
+  if (isInstalledByCommand) return 'Removed from the repository'
+  return 'Removed: its tool may uninstall it. These files do not show what applies it'
+}
+
+/** Describes the removal of a virtual cluster that Flux or Argo CD installs. */
+function describeGitOpsRemoval(removal: NonNullable<ClusterDifference['removal']>): string {
+  const { by: decidingObject, setting: decidingSetting } = removal
+  const objectTitle = `the ${decidingObject.kind} ${decidingObject.name}`
+  const installerTitle = decidingObject.kind === 'Application' ? 'Argo CD' : 'Flux'
+  switch (removal.kind) {
+    case 'uninstalled':
+      return `Removed: ${installerTitle} will uninstall it`
+    case 'kept':
+      return `Removed, but it keeps running unless its namespace is deleted: ${objectTitle} has ${decidingSetting}`
+    case 'by-hand':
+      return `Removed: it is uninstalled when someone prunes ${objectTitle}`
+    case 'by-policy':
+      return `Removed, but it keeps running unless the controller's policy overrides ${decidingSetting} of ${objectTitle}`
+    case 'unowned':
+      return `Removed: it is uninstalled when ${objectTitle} is deleted. These files do not show what applies that`
+  }
 }

@@ -18,140 +18,150 @@ import type { PlanSide } from './sides.ts'
 // of these, the installer removes the old virtual cluster and creates a new one. `plan` reports that instead
 // of an upgrade.
 
-const readIdentity = (side: PlanSide): ReleaseIdentity =>
-  getReleaseIdentity(
-    side,
-    side.sources.map(({ text }) => text),
-  )
-
-/**
- * How the release's identity, such as its name or namespace, differs between the two sides. If `--from` is
- * output from the cluster, `--name` and `--namespace` override the new file, which may get both from an
- * overlay.
- */
-const listIdentityChanges = ({
-  options,
-  runningSide,
-  newSideAsWritten: newSide,
-}: LoadedChange): readonly IdentityChange[] =>
-  compareIdentities(readIdentity(runningSide), {
-    ...readIdentity(newSide),
-    // The names in the header of a values file are only comments.
-    ...(newSide.kind === 'values' && { name: undefined, namespace: undefined }),
-    ...(isLiveClusterOutput(runningSide) && {
-      name: options.name ?? newSide.release.name,
-      namespace: options.namespace ?? newSide.release.namespace,
-    }),
-  })
-
-const formatValue = (value: string | null): string => value ?? 'not set'
-
-export const formatIdentityChange = ({ field, before, after }: IdentityChange): string =>
-  `${identityTitles[field]()}: ${formatValue(before)} -> ${formatValue(after)}`
-
-export const adviseKeepingIdentity = (changes: readonly IdentityChange[]): string =>
-  `Keep the old identity (${changes.map(({ field, before }) => `${identityTitles[field]()}: ${formatValue(before)}`).join(', ')})`
-
-/**
- * A change of the release's identity, such as its name. It is a removal and a new installation, so it has no
- * upgrade steps.
- */
-export interface ReleaseReplacement extends Pick<
-  LoadedChange,
-  'newChartSupport' | 'missing' | 'assumed' | 'versionsFromComments'
-> {
+/** A change that gives the release another identity. It has no upgrade steps. */
+export interface ReleaseReplacement {
   readonly kind: 'replacement'
-  readonly name: string
-  readonly identity: readonly IdentityChange[]
-  /** What the tool does to the old release, in sentences. */
+  readonly releaseName: string
+  readonly identityChanges: readonly IdentityChange[]
+  /** Sentences that say what the installer does to the old release. */
   readonly consequences: readonly string[]
-  /** The chart versions before and after the change. */
-  readonly from: string
-  readonly to: string
+  readonly runningChartVersion: string
+  readonly newChartVersion: string
+  /** How long the new chart version gets fixes. */
+  readonly newChartSupport: LoadedChange['newChartSupport']
+  /** Sentences about values that a file only refers to, and that the plan could not read. */
+  readonly missingValuesWarnings: readonly string[]
+  /** The facts about the running release that neither the files nor the options give. */
+  readonly assumedFacts: LoadedChange['assumed']
+  readonly versionsFromComments: LoadedChange['versionsFromComments']
 }
 
-/** Describes the replacement, or returns null if the release keeps its identity. */
+const furtherAdvice = [
+  'Then run plan again to see what the other changes do.',
+  'If you need the new identity, install a second virtual cluster with another name, migrate the workloads, then remove this one.',
+]
+
+/** Returns null if the release keeps its identity. */
 export function findReplacement(change: LoadedChange): ReleaseReplacement | null {
-  const identity = listIdentityChanges(change)
-  if (identity.length === 0) return null
-  const {
-    config,
-    installer,
-    renderedRunningSide,
-    charts,
-    newChartSupport,
-    missing,
-    assumed,
-    versionsFromComments,
-  } = change
+  const identityChanges = compareIdentities(readIdentity(change.runningSide), readNewIdentity(change))
+  if (identityChanges.length === 0) return null
   return {
     kind: 'replacement',
-    name: config.release.name,
-    to: charts.newChart.catalog.chartVersion,
-    identity,
-    newChartSupport,
-    missing,
-    assumed,
-    versionsFromComments,
-    from: renderedRunningSide.catalog.chartVersion,
-    consequences: describeReplacement(installer.tool, identity, renderedRunningSide),
+    releaseName: change.config.release.name,
+    identityChanges,
+    consequences: describeReplacement(change.installer.tool, identityChanges, change.renderedRunningSide),
+    runningChartVersion: change.renderedRunningSide.catalog.chartVersion,
+    newChartVersion: change.charts.newChart.catalog.chartVersion,
+    newChartSupport: change.newChartSupport,
+    missingValuesWarnings: change.missing,
+    assumedFacts: change.assumed,
+    versionsFromComments: change.versionsFromComments,
   }
 }
 
-/** A replacement as JSON, with the same fields as any other plan. */
+function readIdentity(side: PlanSide): ReleaseIdentity {
+  const fileTexts = side.sources.map(({ text }) => text)
+  return getReleaseIdentity(side, fileTexts)
+}
+
+/** Reads the identity that the release will have after the change. */
+function readNewIdentity({ options, runningSide, newSideAsWritten }: LoadedChange): ReleaseIdentity {
+  const identityInFile = readIdentity(newSideAsWritten)
+  if (isLiveClusterOutput(runningSide)) {
+    // Output from the cluster has the real names, but an overlay may change those in the new file. So
+    // `--name` and `--namespace` win over the new file.
+    return {
+      ...identityInFile,
+      name: options.name ?? newSideAsWritten.release.name,
+      namespace: options.namespace ?? newSideAsWritten.release.namespace,
+    }
+  }
+  // A plain values file has the names only in a comment, which does not rename the release.
+  if (newSideAsWritten.kind === 'values') return { ...identityInFile, name: undefined, namespace: undefined }
+  return identityInFile
+}
+
+/** Converts a replacement to JSON. The field names are published, and are those of any other plan. */
 export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
-  const { kind: _, consequences, versionsFromComments, newChartSupport, ...fields } = replacement
+  const { identityChanges, consequences, versionsFromComments } = replacement
+  const hasVersionsFromComments = Object.keys(versionsFromComments).length > 0
   return {
-    ...fields,
-    support: newChartSupport,
-    ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
+    name: replacement.releaseName,
+    to: replacement.newChartVersion,
+    identity: identityChanges,
+    missing: replacement.missingValuesWarnings,
+    assumed: replacement.assumedFacts,
+    from: replacement.runningChartVersion,
+    support: replacement.newChartSupport,
+    ...(hasVersionsFromComments && { headerVersions: versionsFromComments }),
     effects: [toEffectJson(releaseReplacedEffect)],
-    changes: fields.identity.map((identityChange) => ({
-      group: 'take-back', // The group of changes that cause damage, and should be reverted.
-      path: null,
-      before: formatValue(identityChange.before),
-      after: formatValue(identityChange.after),
-      says: [formatIdentityChange(identityChange), ...consequences],
-    })),
+    changes: identityChanges.map((identityChange) => toChangeJson(identityChange, consequences)),
+    // The next six fields describe an upgrade, so a replacement has nothing to report in them.
     isUnknown: false,
     installerChanges: [],
     notChecked: [],
     warnings: [],
     hangsOnHost: false,
     conditions: [],
-    plan: [{ id: 'keep-identity', title: adviseKeepingIdentity(fields.identity), commands: [], edits: [] }],
+    plan: [{ id: 'keep-identity', title: adviseKeepingIdentity(identityChanges), commands: [], edits: [] }],
   }
 }
 
-const advice = [
-  'Then run plan again to see what the other changes do.',
-  'If you need the new identity, install a second virtual cluster with another name, migrate the workloads, then remove this one.',
-]
+function toChangeJson(
+  identityChange: IdentityChange,
+  consequences: readonly string[],
+): PlanJson['changes'][number] {
+  const harmfulChangesGroup = 'take-back'
+  const explanations = [formatIdentityChange(identityChange), ...consequences]
+  return {
+    group: harmfulChangesGroup,
+    path: null,
+    before: formatValue(identityChange.before),
+    after: formatValue(identityChange.after),
+    says: explanations,
+  }
+}
 
 export function formatReplacement(replacement: ReleaseReplacement, format: 'text' | 'markdown'): string {
-  const { name, identity, consequences, missing } = replacement
-  const title = `${name}: This is a removal and a new installation, not an upgrade`
-  const sentences = [
-    consequences.join(' '),
-    ...missing,
-    `${adviseKeepingIdentity(identity)}. ${advice.join(' ')}`,
-  ]
-  const rows = identity.map(({ field, before, after }) =>
+  const { releaseName, identityChanges, consequences, missingValuesWarnings } = replacement
+  const title = `${releaseName}: This is a removal and a new installation, not an upgrade`
+  const advice = `${adviseKeepingIdentity(identityChanges)}. ${furtherAdvice.join(' ')}`
+  const explanations = [consequences.join(' '), ...missingValuesWarnings, advice]
+  if (format === 'markdown') {
+    return joinParagraphs([
+      `### ${escapeMarkdownText(title)}`,
+      formatMarkdownTable(identityChanges),
+      ...explanations.map((text) => escapeMarkdownText(text)),
+    ])
+  }
+  const changeLines = identityChanges.map(formatIdentityChange).map((line) => `  ${toPrintableLine(line)}`)
+  return joinParagraphs([
+    toPrintableLine(title),
+    changeLines.join('\n'),
+    ...explanations.map((text) => toPrintableLine(text)),
+  ])
+}
+
+function joinParagraphs(paragraphs: readonly string[]): string {
+  return `${paragraphs.join('\n\n')}\n`
+}
+
+function formatMarkdownTable(identityChanges: readonly IdentityChange[]): string {
+  const rows = identityChanges.map(({ field, before, after }) =>
     formatMarkdownTableRow([identityTitles[field](), formatValue(before), formatValue(after)]),
   )
-  const parts =
-    format === 'markdown'
-      ? [
-          `### ${escapeMarkdownText(title)}`,
-          ['| | Current | New |', '|---|---|---|', ...rows].join('\n'),
-          ...sentences.map((text) => escapeMarkdownText(text)),
-        ]
-      : [
-          toPrintableLine(title),
-          identity
-            .map((identityChange) => `  ${toPrintableLine(formatIdentityChange(identityChange))}`)
-            .join('\n'),
-          ...sentences.map((text) => toPrintableLine(text)),
-        ]
-  return `${parts.join('\n\n')}\n`
+  return ['| | Current | New |', '|---|---|---|', ...rows].join('\n')
+}
+
+export function formatIdentityChange({ field, before, after }: IdentityChange): string {
+  return `${identityTitles[field]()}: ${formatValue(before)} -> ${formatValue(after)}`
+}
+
+export function adviseKeepingIdentity(changes: readonly IdentityChange[]): string {
+  const oldFields = changes.map(({ field, before }) => `${identityTitles[field]()}: ${formatValue(before)}`)
+  return `Keep the old identity (${oldFields.join(', ')})`
+}
+
+function formatValue(value: string | null): string {
+  return value ?? 'not set'
 }

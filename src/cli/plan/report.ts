@@ -21,134 +21,165 @@ import type { PlanOutcome } from '../operations/plan.ts'
 import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
-import { describeHeaderVersions } from './sides.ts'
+import { describeHeaderVersions } from './header-comments.ts'
 
-// Prints the plan for one change: the changed settings with their effects, what was not checked, and the
-// numbered steps.
+// Formats the result of `plan` for one change: the changed settings with their effects, what was not checked,
+// and the numbered steps.
 
-export const formatWarning = ({ rule, chart, message }: NewWarning): string =>
-  `Warning for ${chart}: ${message} (${rule})`
+/** The lines of a paragraph in the text report. An empty paragraph is left out. */
+type Paragraph = readonly string[]
 
-const hostQuestion =
+const hostVersionQuestion =
   'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
 
-/** Lists what the plan assumes about the running release, each with the option that sets it. */
-function listAssumptions({ assumed, versionsFromComments, from, plan }: ChangeDetails): readonly string[] {
-  // Names matter only for the commands of an upgrade. Standalone and Docker (`deploymentMode`) need no
-  // namespace.
-  const hasHostCluster = !from.deploymentMode
-  const unknownNames =
-    plan.upgrades.length === 0
-      ? []
-      : assumed.filter((part) => part === 'name' || (part === 'namespace' && hasHostCluster))
-  return [
-    ...describeHeaderVersions(versionsFromComments),
-    ...(assumed.includes('version')
-      ? [
-          `The running version is not known. This plan assumes ${from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
-        ]
-      : []),
-    ...(unknownNames.length > 0
-      ? [
-          `Replace ${unknownNames.map((part) => part.toUpperCase()).join(' and ')} in the commands, or set ${unknownNames.map((part) => `--${part}`).join(' and ')}.`,
-        ]
-      : []),
-  ]
+/** The text of a step lines up with its title, after the number. Its commands are indented further. */
+const stepTextIndent = '   '
+const stepCommandIndent = '     '
+
+/** Formats the plan as text, or as Markdown for a pull request comment. The result ends with a newline. */
+export function formatPlan({ details: change }: PlanOutcome, format: 'text' | 'markdown' = 'text'): string {
+  if (change.kind === 'replacement') return toLogSafeText(formatReplacement(change, format))
+  const report = format === 'markdown' ? formatPlanMarkdown(change) : formatPlanText(change)
+  return toLogSafeText(report)
 }
 
-/** Lists the open questions of the plan, and says how long the target version is supported. */
-const listPlanNotes = ({
-  plan: { dependsOnHostVersion },
-  from,
-  to,
-  newChartSupport,
-}: ChangeDetails): readonly string[] => [
-  ...(dependsOnHostVersion ? [hostQuestion] : []),
-  ...(newChartSupport ? [describeVersionSupport(to.catalog.minor, newChartSupport)] : []),
-  ...(from.catalog.minor !== to.catalog.minor && isOnlyForNewClusters(to.catalog.minor)
-    ? [`vCluster ${to.catalog.minor} is recommended for new virtual clusters only.`]
-    : []),
-]
-
-/** The result of `plan` as text, or as Markdown for a pull request comment; ends with a newline. */
-export function formatPlan({ details }: PlanOutcome, format: 'text' | 'markdown' = 'text'): string {
-  if (details.kind === 'replacement') return toLogSafeText(formatReplacement(details, format))
-  return toLogSafeText(format === 'markdown' ? formatPlanMarkdown(details) : formatPlanText(details))
+function formatPlanMarkdown(change: ChangeDetails): string {
+  const changedFiles = change.file ? [change.file] : []
+  const warnings = change.warnings.map((warning) => escapeMarkdownText(formatWarning(warning)))
+  const remarks = [...describeAssumptions(change), ...warnings, ...listVersionRemarks(change)]
+  return formatChangeMarkdown(change, changedFiles, remarks)
 }
-
-const formatPlanMarkdown = (change: ChangeDetails): string =>
-  formatChangeMarkdown(change, change.file ? [change.file] : [], [
-    ...listAssumptions(change),
-    ...change.warnings.map((warning) => escapeMarkdownText(formatWarning(warning))),
-    ...listPlanNotes(change),
-  ])
-
-/** A row without a path is about the version of vCluster. */
-const formatRowPath = ({ path }: ChangedValueRow): string => (path ? formatPath(path) : 'vCluster')
 
 function formatPlanText(change: ChangeDetails): string {
-  const { plan, missing, rows, installer } = change
-  const sections = effectGroups.flatMap((group) => {
-    const groupRows = rows.filter((row) => row.group === group)
-    if (groupRows.length === 0) return []
-    return [
-      `\n${formatEffectGroupTitle(group, change.effects)}. ${formatGroupNote(group, change)}`.trimEnd(),
-      ...groupRows.flatMap(formatRow),
-    ]
-  })
-  const steps = plan.stepsForDisplay.flatMap((step, index) => [
-    '',
-    `${index + 1}. ${toPrintableLine(step.title)}`,
-    ...formatStep(step),
-  ])
-  return [
-    ...(missing.length > 0
-      ? [getIncompleteValuesWarning(), ...missing.map((note) => `  ${toPrintableLine(note)}`), '']
-      : []),
-    toPrintableLine(formatChangeTitle(change, rows)),
-    ...listAssumptions(change).flatMap((note) => ['', note]),
-    ...formatSection(
-      'Installer',
-      installer.changes.flatMap((field) => [
-        `  ${toPrintableLine(`${formatFieldChange(field)} (${formatLocation(field)})`)}`,
-        `    ${toPrintableLine(field.explanation)}`,
-      ]),
-    ),
-    ...sections,
-    ...formatSection(
-      `${getUncheckedFieldsTitle()}. These fields can change how the installer applies this.`,
-      installer.uncheckedFields.map((field) => `  ${toPrintableLine(describeUncheckedField(field))}`),
-    ),
-    ...change.warnings.flatMap((warning) => ['', toPrintableLine(formatWarning(warning))]),
-    ...listPlanNotes(change).flatMap((note) => ['', note]),
-    ...(steps.length > 0 ? ['\nPlan', ...steps] : []),
-    '',
-  ].join('\n')
-}
-
-const formatSection = (title: string, lines: readonly string[]): readonly string[] =>
-  lines.length === 0 ? [] : ['', title, ...lines]
-
-function formatRow(row: ChangedValueRow): readonly string[] {
-  // For a setting that the new version renames or removes, the explanation says it all.
-  if (row.isMigratedSetting) return [`  ${toPrintableLine(row.explanation)}`]
-  const effectTexts = [row.explanation, ...row.furtherExplanations].filter((text) => text !== '')
-  return [
-    `  ${toPrintableLine(`${formatRowPath(row)}: ${row.before} -> ${row.after}`)}`,
-    ...effectTexts.map((text) => `    ${toPrintableLine(text)}`),
+  const paragraphs: readonly Paragraph[] = [
+    formatMissingValues(change),
+    [toPrintableLine(formatChangeTitle(change, change.rows))],
+    ...describeAssumptions(change).map((assumption) => [assumption]),
+    formatInstallerChanges(change),
+    ...effectGroups.map((group) => formatEffectGroup(group, change)),
+    formatUncheckedFields(change),
+    ...change.warnings.map((warning) => [toPrintableLine(formatWarning(warning))]),
+    ...listVersionRemarks(change).map((remark) => [remark]),
+    ...formatSteps(change.plan.stepsForDisplay),
   ]
+  const paragraphTexts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))
+  return `${paragraphTexts.join('\n\n')}\n`
 }
 
-const formatStep = ({ blocks }: PlanStep): readonly string[] =>
-  blocks.flatMap((block) => {
-    if (block.kind === 'command')
-      return [
-        ...block.text.split('\n').map((line) => `     ${line}`),
-        ...(block.note ? [`   ${toPrintableLine(block.note)}`] : []),
-      ]
-    if (block.kind === 'list') return block.items.map((item) => `   - ${toPrintableLine(item)}`)
-    if (block.kind !== 'table') return [`   ${toPrintableLine(block.text)}`]
-    // A blank first column indents the table, and its final newline is dropped.
+export function formatWarning({ rule, chart, message }: NewWarning): string {
+  return `Warning for ${chart}: ${message} (${rule})`
+}
+
+/** Says what the plan assumes about the running release, and which option sets it. */
+function describeAssumptions(change: ChangeDetails): readonly string[] {
+  const { assumed: assumedFacts, from: runningRelease } = change
+  const sentences = [...describeHeaderVersions(change.versionsFromComments)]
+  if (assumedFacts.includes('version')) {
+    sentences.push(
+      `The running version is not known. This plan assumes ${runningRelease.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
+    )
+  }
+  const placeholderFacts = listFactsWithPlaceholders(change)
+  if (placeholderFacts.length > 0) {
+    const placeholders = placeholderFacts.map((fact) => fact.toUpperCase()).join(' and ')
+    const options = placeholderFacts.map((fact) => `--${fact}`).join(' and ')
+    sentences.push(`Replace ${placeholders} in the commands, or set ${options}.`)
+  }
+  return sentences
+}
+
+/** Lists which of `name` and `namespace` are unknown, although the commands of the upgrade need them. */
+function listFactsWithPlaceholders({
+  assumed: assumedFacts,
+  from: runningRelease,
+  plan,
+}: ChangeDetails): readonly string[] {
+  if (plan.upgrades.length === 0) return []
+  // Standalone and Docker run without a host cluster, and so without a namespace.
+  const hasHostCluster = !runningRelease.deploymentMode
+  const neededFacts = hasHostCluster ? ['name', 'namespace'] : ['name']
+  return assumedFacts.filter((fact) => neededFacts.includes(fact))
+}
+
+/** Asks for the Kubernetes version if it matters, and says how well the new chart version is supported. */
+function listVersionRemarks(change: ChangeDetails): readonly string[] {
+  const runningMinor = change.from.catalog.minor
+  const newMinor = change.to.catalog.minor
+  const remarks: string[] = []
+  if (change.plan.dependsOnHostVersion) remarks.push(hostVersionQuestion)
+  if (change.newChartSupport) remarks.push(describeVersionSupport(newMinor, change.newChartSupport))
+  const isDiscouragedUpgrade = runningMinor !== newMinor && isOnlyForNewClusters(newMinor)
+  if (isDiscouragedUpgrade) remarks.push(`vCluster ${newMinor} is recommended for new virtual clusters only.`)
+  return remarks
+}
+
+/** Warns about values that a file only refers to, and that the plan could not read. */
+function formatMissingValues({ missing: missingValuesWarnings }: ChangeDetails): Paragraph {
+  if (missingValuesWarnings.length === 0) return []
+  return [getIncompleteValuesWarning(), ...missingValuesWarnings.map(formatItem)]
+}
+
+function formatInstallerChanges({ installer }: ChangeDetails): Paragraph {
+  if (installer.changes.length === 0) return []
+  const lines = installer.changes.flatMap((fieldChange) => [
+    formatItem(`${formatFieldChange(fieldChange)} (${formatLocation(fieldChange)})`),
+    formatItemDetail(fieldChange.explanation),
+  ])
+  return ['Installer', ...lines]
+}
+
+/** Lists the changed values that have one kind of effect, under the title of that group. */
+function formatEffectGroup(group: ChangedValueRow['group'], change: ChangeDetails): Paragraph {
+  const changedValues = change.rows.filter((row) => row.group === group)
+  if (changedValues.length === 0) return []
+  const heading = `${formatEffectGroupTitle(group, change.effects)}. ${formatGroupNote(group, change)}`
+  return [heading.trimEnd(), ...changedValues.flatMap(formatChangedValue)]
+}
+
+function formatChangedValue(row: ChangedValueRow): readonly string[] {
+  // For a setting that the new version renames or removes, the explanation is enough.
+  if (row.isMigratedSetting) return [formatItem(row.explanation)]
+  // A row without a path is about the version of vCluster.
+  const subject = row.path ? formatPath(row.path) : 'vCluster'
+  const explanations = [row.explanation, ...row.furtherExplanations].filter((text) => text !== '')
+  return [formatItem(`${subject}: ${row.before} -> ${row.after}`), ...explanations.map(formatItemDetail)]
+}
+
+function formatUncheckedFields({ installer }: ChangeDetails): Paragraph {
+  if (installer.uncheckedFields.length === 0) return []
+  const heading = `${getUncheckedFieldsTitle()}. These fields can change how the installer applies this.`
+  return [heading, ...installer.uncheckedFields.map((field) => formatItem(describeUncheckedField(field)))]
+}
+
+function formatItem(text: string): string {
+  return `  ${toPrintableLine(text)}`
+}
+
+function formatItemDetail(text: string): string {
+  return `    ${toPrintableLine(text)}`
+}
+
+function formatSteps(steps: readonly PlanStep[]): readonly Paragraph[] {
+  if (steps.length === 0) return []
+  const stepParagraphs = steps.map(({ title, blocks }, index) => [
+    `${index + 1}. ${toPrintableLine(title)}`,
+    ...blocks.flatMap(formatStepBlock),
+  ])
+  return [['Plan'], ...stepParagraphs]
+}
+
+function formatStepBlock(block: PlanStep['blocks'][number]): readonly string[] {
+  if (block.kind === 'command') {
+    const lines = block.text.split('\n').map((line) => stepCommandIndent + line)
+    if (block.note) lines.push(stepTextIndent + toPrintableLine(block.note))
+    return lines
+  }
+  if (block.kind === 'list') return block.items.map((item) => `${stepTextIndent}- ${toPrintableLine(item)}`)
+  if (block.kind === 'table') {
+    // A blank first column indents the table.
     const indentedRows = [block.head, ...block.rows].map((row) => [' ', ...row])
-    return [formatColumns(indentedRows).slice(0, -1)]
-  })
+    const tableWithoutFinalNewline = formatColumns(indentedRows).slice(0, -1)
+    return [tableWithoutFinalNewline]
+  }
+  return [stepTextIndent + toPrintableLine(block.text)]
+}

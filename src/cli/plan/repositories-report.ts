@@ -15,15 +15,17 @@ import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 
-// The report of `plan --from FOLDER --to FOLDER`, as text, Markdown or JSON. A "fault" is a part of the
-// repository that cannot be evaluated. A "gap" is a fault that the change touches, so that its effect is
-// unknown. A cluster's `state` is its new side, or the old one if it is removed.
+// Formats the report of `plan --from FOLDER --to FOLDER` as text, Markdown or JSON. It lists the virtual
+// clusters that a change of a repository affects, and the gaps: the parts that cannot be evaluated.
 
 /** What a change of the repository does to one virtual cluster. */
 export interface AffectedCluster extends ClusterDifference {
-  /** `unknown`: it is in only one version, and the other one is not evaluated completely. */
+  /**
+   * It is `unknown` if only one version of the repository has the cluster, and a gap in the other version may
+   * hide it.
+   */
   readonly change: 'removed' | 'changed' | 'added' | 'unknown'
-  /** Whether the change can have other effects than these. */
+  /** Whether the change can have more effects than `effects` lists. */
   readonly isUnknown: boolean
   readonly effects: readonly ChangeEffect[]
   readonly rows: readonly ChangedValueRow[]
@@ -33,141 +35,229 @@ export interface AffectedCluster extends ClusterDifference {
   readonly title: string
 }
 
+/** A gap that the change touches, so that the effect of the change is not known. */
+type TouchedGap = RepositoryDifference['gaps'][number]
+
+/** How text or Markdown writes each element of the report. */
+interface ReportStyle {
+  readonly headingPrefix: string
+  readonly afterSectionTitle: string
+  readonly formatListItem: (text: string) => string
+  readonly formatTable: (tableRows: readonly (readonly string[])[]) => string
+  readonly wrapChangedSettings: (listText: string) => string
+}
+
 const columnTitles = ['Cluster', 'Namespace', 'Chart', 'Effect']
-
-/** Reports the affected virtual clusters, and the changes whose effect is unknown; ends with a newline. */
-export function formatRepositoriesReport(
-  format: (typeof planFormats)[number],
-  affected: readonly AffectedCluster[],
-  difference: RepositoryDifference,
-): string {
-  if (format === 'json') return `${toLogSafeJson(toRepositoriesJson(affected, difference), 2)}\n`
-  const table = affected.map((cluster) => [
-    cluster.label,
-    cluster.state.namespace ?? '–',
-    formatVersions(cluster),
-    cluster.title,
-  ])
-  const details = mergeClusterNotes(
-    affected.map(({ label, notes, rows, missing }) => ({
-      label,
-      texts: [...notes, ...rows.map(formatRow), ...missing.map(describeEncryptedChange)],
-    })),
-  )
-  const installerNotes = mergeClusterNotes(
-    affected.map(({ label, installer }) => ({
-      label,
-      texts: installer.changes.map(omitApplicationName).map(describeInstallerChange),
-    })),
-  )
-  const notChecked = mergeClusterNotes(
-    affected.map(({ label, installer }) => ({
-      label,
-      texts: installer.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
-    })),
-  )
-  const isMarkdown = format === 'markdown'
-  const formatList = (lines: readonly string[]): string =>
-    lines.map((line) => (isMarkdown ? `- ${escapeMarkdownText(line)}` : toPrintableLine(line))).join('\n')
-  const formatSection = (title: string, lines: readonly string[]): string =>
-    lines.length === 0 ? '' : `${title}${isMarkdown ? '\n\n' : '\n'}${formatList(lines)}`
-  const gapFaults = new Set(difference.gaps.map(({ fault }) => fault))
-  const parts = [
-    `${isMarkdown ? '### ' : ''}${formatTitle(affected, difference)}`,
-    table.length === 0 ? '' : formatTable(table, isMarkdown),
-    formatList(installerNotes),
-    isMarkdown && details.length > 0
-      ? `<details><summary>Changed settings</summary>\n\n${formatList(details)}\n\n</details>`
-      : formatList(details),
-    formatSection(`${getUncheckedFieldsTitle()}:`, notChecked),
-    formatSection(
-      'Unknown, because the change concerns what cannot be evaluated:',
-      difference.gaps.flatMap(formatGap),
-    ),
-    formatSection(
-      'Not evaluated, before and after the change:',
-      difference.faults.filter((fault) => !gapFaults.has(fault)).flatMap(formatFault),
-    ),
-  ]
-  return toLogSafeText(`${parts.filter((part) => part !== '').join('\n\n')}\n`)
-}
-
-/** Without their names, all Applications of an ApplicationSet share one line. */
-const omitApplicationName = <Field extends { readonly object: string }>(field: Field): Field =>
-  field.object.startsWith('Application ') ? { ...field, object: 'Application' } : field
-
-const formatTable = (rows: readonly (readonly string[])[], isMarkdown: boolean): string =>
-  isMarkdown
-    ? [
-        formatMarkdownTableRow(columnTitles),
-        '| --- | --- | --- | --- |',
-        ...rows.map(formatMarkdownTableRow),
-      ].join('\n')
-    : formatColumns([columnTitles, ...rows]).trimEnd()
-
-/** Counts the affected virtual clusters. With a gap, there may be more than we have found. */
-function formatTitle(
-  affected: readonly AffectedCluster[],
-  { unchanged: unchangedCount, gaps }: RepositoryDifference,
-): string {
-  const count = `${affected.length} of ${affected.length + unchangedCount} virtual clusters are affected`
-  if (gaps.length === 0) return count
-  return affected.length === 0
-    ? 'The effect on virtual clusters is unknown'
-    : `${count}, and further effects are unknown`
-}
-
-const formatFault = ({ file, ...fault }: ImportProblem): readonly string[] =>
-  describeRejection(file.name, fault)
 
 /** Many gaps can list the same changed files, so each names only a few. */
 const maxNamedFiles = 5
 
-function formatGap({ fault, changed }: RepositoryDifference['gaps'][number]): readonly string[] {
-  const more = changed.length > maxNamedFiles ? ` and ${changed.length - maxNamedFiles} more` : ''
-  const files = changed.length === 0 ? '' : ` Changed: ${changed.slice(0, maxNamedFiles).join(', ')}${more}`
-  return formatFault({ ...fault, message: `${fault.message}${files}` })
+const textStyle: ReportStyle = {
+  headingPrefix: '',
+  afterSectionTitle: '\n',
+  formatListItem: (text) => toPrintableLine(text),
+  formatTable: (tableRows) => formatColumns([columnTitles, ...tableRows]).trimEnd(),
+  wrapChangedSettings: (listText) => listText,
 }
 
-const toFaultJson = ({ file, line, message }: ImportProblem): object => ({ file: file.name, line, message })
+const markdownStyle: ReportStyle = {
+  headingPrefix: '### ',
+  afterSectionTitle: '\n\n',
+  formatListItem: (text) => `- ${escapeMarkdownText(text)}`,
+  formatTable: (tableRows) =>
+    [
+      formatMarkdownTableRow(columnTitles),
+      '| --- | --- | --- | --- |',
+      ...tableRows.map(formatMarkdownTableRow),
+    ].join('\n'),
+  wrapChangedSettings: (listText) =>
+    `<details><summary>Changed settings</summary>\n\n${listText}\n\n</details>`,
+}
 
-const toRepositoriesJson = (
-  affected: readonly AffectedCluster[],
-  { unchanged, faults, gaps }: RepositoryDifference,
-): object => ({
-  clusters: affected.map(
-    ({ state, label, change, isUnknown, effects, missing, identity, notes, before, after, installer }) => ({
-      name: state.name,
+/** The result ends with a newline. */
+export function formatRepositoriesReport(
+  format: (typeof planFormats)[number],
+  clusters: readonly AffectedCluster[],
+  difference: RepositoryDifference,
+): string {
+  if (format === 'json') return `${toLogSafeJson(toRepositoriesJson(clusters, difference), 2)}\n`
+  const style = format === 'markdown' ? markdownStyle : textStyle
+  const paragraphs = [
+    style.headingPrefix + formatHeading(clusters, difference),
+    formatClusterTable(style, clusters),
+    formatList(style, describeInstallerChanges(clusters)),
+    formatChangedSettings(style, clusters),
+    formatSection(style, `${getUncheckedFieldsTitle()}:`, describeUncheckedFields(clusters)),
+    formatSection(
+      style,
+      'Unknown, because the change concerns what cannot be evaluated:',
+      difference.gaps.flatMap(describeTouchedGap),
+    ),
+    formatSection(
+      style,
+      'Not evaluated, before and after the change:',
+      listUntouchedGaps(difference).flatMap(describeGap),
+    ),
+  ]
+  const filledParagraphs = paragraphs.filter((paragraph) => paragraph !== '')
+  return toLogSafeText(`${filledParagraphs.join('\n\n')}\n`)
+}
+
+/**
+ * Counts the affected virtual clusters. If the change touches a gap, there may be more than we have found.
+ */
+function formatHeading(
+  clusters: readonly AffectedCluster[],
+  { unchanged: unchangedCount, gaps: touchedGaps }: RepositoryDifference,
+): string {
+  const countText = `${clusters.length} of ${clusters.length + unchangedCount} virtual clusters are affected`
+  if (touchedGaps.length === 0) return countText
+  if (clusters.length === 0) return 'The effect on virtual clusters is unknown'
+  return `${countText}, and further effects are unknown`
+}
+
+function formatClusterTable(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
+  if (clusters.length === 0) return ''
+  const tableRows = clusters.map((cluster) => [
+    cluster.label,
+    cluster.state.namespace ?? '–',
+    formatChartVersions(cluster),
+    cluster.title,
+  ])
+  return style.formatTable(tableRows)
+}
+
+/** Returns `0.35.1 to 0.36.0` for an upgrade, and `0.36.0` if there is only one version. */
+function formatChartVersions({ before, after }: ClusterDifference): string {
+  const knownVersions = [before?.version, after?.version].filter((version) => typeof version === 'string')
+  return [...new Set(knownVersions)].join(' to ') || '–'
+}
+
+function formatList(style: ReportStyle, items: readonly string[]): string {
+  return items.map((item) => style.formatListItem(item)).join('\n')
+}
+
+function formatSection(style: ReportStyle, title: string, items: readonly string[]): string {
+  if (items.length === 0) return ''
+  return title + style.afterSectionTitle + formatList(style, items)
+}
+
+function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
+  const items = mergeClusterNotes(
+    clusters.map(({ label, notes, rows, missing: encryptedValueNames }) => ({
       label,
-      namespace: state.namespace,
-      change,
-      isUnknown,
-      from: before?.version ?? null,
-      to: after?.version ?? null,
-      file: state.file.name,
-      // Whether that file alone defines the cluster and its change. A change of its `owner`, the object that
-      // applies it, involves another file.
-      isOneFile:
-        [before, after].every((side) => side?.isOneFile !== false) &&
-        installer.changes.every(({ file, field }) => field !== 'owner' && file === state.file.name),
-      effects: effects.map(toEffectJson),
-      ...(missing.length > 0 && { missing }),
-      ...(identity.length > 0 && { identity }),
-      ...(notes.length > 0 && { notes }),
-      ...formatInstallerJson(installer),
-    }),
-  ),
-  unchanged,
-  unknown: gaps.map(({ fault, changed }) => ({ ...toFaultJson(fault), changed })),
-  unreadable: faults.map(toFaultJson),
-})
-
-function formatVersions({ before, after }: ClusterDifference): string {
-  const versions = new Set([before, after].flatMap((side) => side?.version ?? []))
-  return [...versions].join(' to ') || '–'
+      texts: [
+        ...notes,
+        ...rows.map(describeChangedValue),
+        ...encryptedValueNames.map(describeEncryptedChange),
+      ],
+    })),
+  )
+  if (items.length === 0) return ''
+  return style.wrapChangedSettings(formatList(style, items))
 }
 
-const formatRow = ({ path, before, after, explanation }: ChangedValueRow): string =>
-  `${path ? formatPath(path) : 'vCluster'}: ${before} -> ${after}${explanation === '' ? '' : `. ${explanation}`}`
+function describeChangedValue({ path, before, after, explanation }: ChangedValueRow): string {
+  // A change without a path is about the version of vCluster.
+  const subject = path ? formatPath(path) : 'vCluster'
+  const changeText = `${subject}: ${before} -> ${after}`
+  return explanation === '' ? changeText : `${changeText}. ${explanation}`
+}
 
-const describeEncryptedChange = (name: string): string => `${name} changes, but is encrypted.`
+function describeEncryptedChange(valueName: string): string {
+  return `${valueName} changes, but is encrypted.`
+}
+
+function describeInstallerChanges(clusters: readonly AffectedCluster[]): readonly string[] {
+  return mergeClusterNotes(
+    clusters.map(({ label, installer }) => ({
+      label,
+      texts: installer.changes.map(omitApplicationName).map(describeInstallerChange),
+    })),
+  )
+}
+
+function describeUncheckedFields(clusters: readonly AffectedCluster[]): readonly string[] {
+  return mergeClusterNotes(
+    clusters.map(({ label, installer }) => ({
+      label,
+      texts: installer.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
+    })),
+  )
+}
+
+/**
+ * Removes the name of an Argo CD Application, so that the same change in all Applications of an
+ * ApplicationSet is merged into one line.
+ */
+function omitApplicationName<Field extends { readonly object: string }>(field: Field): Field {
+  return field.object.startsWith('Application ') ? { ...field, object: 'Application' } : field
+}
+
+function listUntouchedGaps({
+  faults: allGaps,
+  gaps: touchedGaps,
+}: RepositoryDifference): readonly ImportProblem[] {
+  const touchedProblems = new Set(touchedGaps.map(({ fault }) => fault))
+  return allGaps.filter((problem) => !touchedProblems.has(problem))
+}
+
+/** A gap is printed in the same form as a values file that Helm rejects. */
+function describeGap({ file, ...problem }: ImportProblem): readonly string[] {
+  return describeRejection(file.name, problem)
+}
+
+function describeTouchedGap({ fault: problem, changed: changedFiles }: TouchedGap): readonly string[] {
+  if (changedFiles.length === 0) return describeGap(problem)
+  const namedFiles = changedFiles.slice(0, maxNamedFiles).join(', ')
+  const unnamedCount = changedFiles.length - maxNamedFiles
+  const unnamedSuffix = unnamedCount > 0 ? ` and ${unnamedCount} more` : ''
+  return describeGap({ ...problem, message: `${problem.message} Changed: ${namedFiles}${unnamedSuffix}` })
+}
+
+/** The field names of the result are published. */
+function toRepositoriesJson(
+  clusters: readonly AffectedCluster[],
+  { unchanged: unchangedCount, faults: allGaps, gaps: touchedGaps }: RepositoryDifference,
+): object {
+  return {
+    clusters: clusters.map(toClusterJson),
+    unchanged: unchangedCount,
+    unknown: touchedGaps.map(({ fault, changed }) => ({ ...toGapJson(fault), changed })),
+    unreadable: allGaps.map(toGapJson),
+  }
+}
+
+function toGapJson({ file, line, message }: ImportProblem): object {
+  return { file: file.name, line, message }
+}
+
+function toClusterJson(cluster: AffectedCluster): object {
+  const { state: latestRelease, missing: encryptedValueNames, identity: identityChanges, notes } = cluster
+  return {
+    name: latestRelease.name,
+    label: cluster.label,
+    namespace: latestRelease.namespace,
+    change: cluster.change,
+    isUnknown: cluster.isUnknown,
+    from: cluster.before?.version ?? null,
+    to: cluster.after?.version ?? null,
+    file: latestRelease.file.name,
+    isOneFile: isChangeInOneFile(cluster),
+    effects: cluster.effects.map(toEffectJson),
+    ...(encryptedValueNames.length > 0 && { missing: encryptedValueNames }),
+    ...(identityChanges.length > 0 && { identity: identityChanges }),
+    ...(notes.length > 0 && { notes }),
+    ...formatInstallerJson(cluster.installer),
+  }
+}
+
+/** Checks whether a single file defines both the virtual cluster and its change. */
+function isChangeInOneFile({ before, after, state: latestRelease, installer }: AffectedCluster): boolean {
+  const isDefinedInSeveralFiles = before?.isOneFile === false || after?.isOneFile === false
+  // The owner is the object that applies the cluster, so a new owner always involves another file.
+  const isChangedInOtherFile = installer.changes.some(
+    ({ file, field }) => field === 'owner' || file !== latestRelease.file.name,
+  )
+  return !isDefinedInSeveralFiles && !isChangedInOtherFile
+}

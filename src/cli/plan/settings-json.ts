@@ -9,82 +9,130 @@ import {
 import { isUnreadValuePlaceholder, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { walkTracedLeaves, type ImportedCluster, toPlainJson } from '../../repositories/index.ts'
 
+// Builds the part of the JSON output of `plan FOLDER` that shows the values of a virtual cluster, and where
+// each is set.
+
+type TracedCluster = NonNullable<ImportedCluster['tracedCluster']>
+
+/** For example, `{ 'values.controlPlane.proxy.extraSANs[0]': 'apps/team-a.yaml:12' }`. */
+type FileLinesByPath = Record<string, string>
+
+/** The field names are published. */
+interface SettingsJson {
+  /** The values, without secrets. */
+  readonly values: Json
+  readonly lines: FileLinesByPath
+  /** The range of chart versions, if the repository gives one. */
+  readonly versionRange?: Json
+  /** The names of the sources of values that cannot be read. */
+  readonly missing?: readonly string[]
+}
+
 /**
- * Returns the values of a virtual cluster without secrets, and the `file:line` that sets each, for the JSON
- * of `plan FOLDER`. `traced` is set if the cluster comes from evaluating a repository, and not from a single
- * file.
+ * A cluster from an evaluated repository has `tracedCluster`, in which each value knows the file and line
+ * that set it. A cluster from a single file does not.
  */
 export function toSettingsJson({
   importedRelease,
   tracedCluster,
   file,
-}: Pick<ImportedCluster, 'importedRelease' | 'tracedCluster' | 'file'>): object {
-  if (!tracedCluster)
+}: Pick<ImportedCluster, 'importedRelease' | 'tracedCluster' | 'file'>): SettingsJson {
+  const { hasValuesFromSecret } = importedRelease
+  if (!tracedCluster) {
     return {
-      values: redactSettingValues(importedRelease.values, importedRelease.hasValuesFromSecret),
-      lines: locateValues(importedRelease, file.name),
+      values: redactSettingValues(importedRelease.values, { hasValuesFromSecret }),
+      lines: findLinesInSingleFile(importedRelease, file.name),
     }
-  // Each of these fields is "traced": it has its `value`, and the file and line that set it in `at`.
-  const { name, namespace, version, versionRange, values, unreadableValues } = tracedCluster
-  const places = [
-    ...Object.entries({ name, namespace, version: version ?? versionRange }),
-    ...[...walkTracedLeaves(values)]
-      .filter(([path]) => path !== '')
-      .map(([path, leaf]) => [`values.${path}`, leaf] as const),
-  ]
-  const lines = places.flatMap(([path, leaf]) =>
-    leaf ? [[path, `${tracedCluster.getFile(leaf.location.file).name}:${leaf.location.line}`] as const] : [],
-  )
+  }
+  const { values, versionRange, unreadableValues } = tracedCluster
+  const unreadableSourceNames = unreadableValues.map((source) => source.name)
   return {
-    values: redactSettingValues(toPlainJson(values), importedRelease.hasValuesFromSecret),
-    lines: Object.fromEntries(lines),
+    values: redactSettingValues(toPlainJson(values), { hasValuesFromSecret }),
+    lines: findLinesInRepository(tracedCluster),
     ...(versionRange && { versionRange: versionRange.value }),
-    ...(unreadableValues.length > 0 && { missing: unreadableValues.map((source) => source.name) }),
+    ...(unreadableSourceNames.length > 0 && { missing: unreadableSourceNames }),
   }
 }
 
-/**
- * Removes the secrets from values. If some values come from a Secret, all free text is removed too, because
- * any of it may be secret.
- */
-function redactSettingValues(values: JsonObject, hasValuesFromSecret: boolean): Json {
-  const { values: redacted } = redact(values)
-  if (!hasValuesFromSecret) return redacted
-  const { freeText } = splitOffFreeText({ ...defaultConfig, overrides: redacted })
-  const paths = new Set(freeText.map(({ path }) => JSON.stringify(path)))
-  const visit = (value: Json, path: Path): Json => {
-    if (typeof value === 'string')
-      return paths.has(JSON.stringify(path)) && !isUnreadValuePlaceholder(value) ? secretPlaceholder : value
-    if (Array.isArray(value)) return value.map((item: Json, index) => visit(item, [...path, String(index)]))
-    if (!isObject(value)) return value
-    return Object.fromEntries(
-      Object.entries(value).map(([key, child]) => [key, visit(child, [...path, key])]),
-    )
+/** Finds the lines that set the name, the namespace, the chart version and each value. */
+function findLinesInRepository(cluster: TracedCluster): FileLinesByPath {
+  const formatFileLine = ({ file: fileId, line }: TracedCluster['values']['location']): string =>
+    `${cluster.getFile(fileId).name}:${line}`
+  const fileLines: FileLinesByPath = {}
+  const { name, namespace, version, versionRange } = cluster
+  for (const [fieldName, tracedValue] of Object.entries({
+    name,
+    namespace,
+    version: version ?? versionRange,
+  })) {
+    if (tracedValue) fileLines[fieldName] = formatFileLine(tracedValue.location)
   }
-  return visit(redacted, [])
+  for (const [printedPath, tracedValue] of walkTracedLeaves(cluster.values)) {
+    // If there are no values, the empty root is the only leaf.
+    const isRoot = printedPath === ''
+    if (!isRoot) fileLines[`values.${printedPath}`] = formatFileLine(tracedValue.location)
+  }
+  return fileLines
 }
 
-/**
- * Finds the line of each value in a single file. Values that are not written there literally are left out.
- */
-function locateValues(
+/** Finds the line of each value. Values that are not written in the file literally are left out. */
+function findLinesInSingleFile(
   { values, locateValue }: ImportedCluster['importedRelease'],
-  name: string,
-): Readonly<Record<string, string>> {
-  const lines: Record<string, string> = {}
-  // `text` is the path as it is printed, such as `values.controlPlane.proxy.extraSANs[0]`.
-  const visit = (value: Json, path: Path, text: string): void => {
-    if (typeof value === 'object' && value !== null && Object.keys(value).length > 0) {
-      const isList = Array.isArray(value)
-      for (const [key, child] of Object.entries(value as JsonObject))
-        visit(child, [...path, key], `${text}${isList ? `[${key}]` : `.${key.replaceAll('.', '\\.')}`}`)
+  fileName: string,
+): FileLinesByPath {
+  const fileLines: FileLinesByPath = {}
+  const addLeafLines = (value: Json, path: Path, printedPath: string): void => {
+    const hasChildren = typeof value === 'object' && value !== null && Object.keys(value).length > 0
+    if (hasChildren) {
+      for (const [key, child] of Object.entries(value as JsonObject)) {
+        addLeafLines(child, [...path, key], printedPath + formatPathSegment(value, key))
+      }
       return
     }
-    const place = locateValue(path)
-    // `find` falls back to the nearest parent of a value, which has a smaller `depth`.
-    if (path.length > 0 && place?.depth === path.length)
-      lines[text] = `${place.file ?? name}:${place.startLine}`
+    // If the value itself is not in the file, this finds its nearest parent, which is less deep.
+    const location = locateValue(path)
+    const isWrittenInFile = path.length > 0 && location?.depth === path.length
+    if (isWrittenInFile) fileLines[printedPath] = `${location.file ?? fileName}:${location.startLine}`
   }
-  visit(values, [], 'values')
-  return lines
+  addLeafLines(values, [], 'values')
+  return fileLines
+}
+
+/** Returns `[0]` for an item of a list, and `.key` for a key of a map. A dot in a key is escaped. */
+function formatPathSegment(parent: Json, key: string): string {
+  if (Array.isArray(parent)) return `[${key}]`
+  const escapedKey = key.replaceAll('.', '\\.')
+  return `.${escapedKey}`
+}
+
+/**
+ * Removes the secrets from values. If some values come from a Secret, it also removes all free text, meaning
+ * the strings of settings that accept any text, because any of them may be secret.
+ */
+function redactSettingValues(
+  values: JsonObject,
+  { hasValuesFromSecret }: { readonly hasValuesFromSecret: boolean },
+): Json {
+  const { values: redactedValues } = redact(values)
+  return hasValuesFromSecret ? redactFreeText(redactedValues) : redactedValues
+}
+
+function redactFreeText(values: JsonObject): Json {
+  // The search for free text takes a whole config, but only the values matter here.
+  const { freeText } = splitOffFreeText({ ...defaultConfig, overrides: values })
+  const freeTextPathKeys = new Set(freeText.map(({ path }) => JSON.stringify(path)))
+  const redactValue = (value: Json, path: Path): Json => {
+    if (typeof value === 'string') {
+      // A placeholder such as `${Secret db, key url}` only says where a value is, so it stays.
+      const mayBeSecret = freeTextPathKeys.has(JSON.stringify(path)) && !isUnreadValuePlaceholder(value)
+      return mayBeSecret ? secretPlaceholder : value
+    }
+    if (Array.isArray(value))
+      return value.map((item: Json, index) => redactValue(item, [...path, String(index)]))
+    if (!isObject(value)) return value
+    return Object.fromEntries(
+      Object.entries(value).map(([key, child]) => [key, redactValue(child, [...path, key])]),
+    )
+  }
+  return redactValue(values, [])
 }

@@ -5,13 +5,7 @@ import {
   type LoadedChart,
   parsePatchNumber,
 } from '../../core/index.ts'
-import {
-  dropHeaderVersion,
-  getHeaderVersion,
-  type ImportedRelease,
-  isHeaderBehind,
-  importFilesAsRelease,
-} from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, importFilesAsRelease } from '../../core/exchange/import/index.ts'
 import { type ReadingIo } from '../command.ts'
 import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
@@ -22,171 +16,136 @@ import { readPathOrText } from '../read-input.ts'
 import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
 
-// A change has two sides: what runs now (`--from`), and what should run (`--to`). This module reads each
-// side, and decides its chart version.
+// A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
+// and decides the chart versions and the names of the release.
 
-/** The oldest chart with today's values format. */
-export const firstCurrentMinor = '0.20'
-
-/** Checks for a chart version from 0.0 to 0.19. */
-const isLegacyVersion = (version: string | null): boolean => /^v?0\.1?\d(?:\.|$)/.test(version ?? '')
-
-/** `v0.24.1` becomes `0.24`. Any other text stays as it is. */
-const toMinor = (version: string): string => /^v?(0\.\d+)/.exec(version)?.[1] ?? version
-
-/**
- * Reads the `--from` side. `isOld`: it is for a chart before 0.20, so its values are converted for
- * `firstCurrentMinor`.
- */
-export async function readRunningSide(
-  io: ReadingIo,
-  options: ChangeInput,
-): Promise<{ readonly isOld: boolean; readonly running: PlanSide } | null> {
-  const chart = options.fromChart ?? null
-  const conversionMinor = chart === null || isLegacyVersion(chart) ? firstCurrentMinor : toMinor(chart)
-  const running = await readSide(io, '--from', options.from, conversionMinor)
-  if (!running) return null
-  // `converted` is set if the values themselves had the format before 0.20.
-  const isOld =
-    isLegacyVersion(chart ?? running.exactChartVersion) ||
-    (chart === null && running.convertedFromDistro !== null)
-  return { isOld, running }
-}
-
-/** The chart versions of a plan that header comments have decided. */
-export type HeaderVersions = Readonly<{ from?: string; to?: string }>
-
-/**
- * A values file from the wizard has its version and names in a header comment. This drops them if an option
- * says otherwise. The header of the new file asks for an upgrade only if it has changed, and never for a
- * downgrade. `written` in the result is the `--to` side.
- * @param options with the defaults of the team
- */
-export function resolveHeaders(
-  options: ChangeInput,
-  from: PlanSide,
-  to: PlanSide,
-): { readonly running: PlanSide; readonly written: PlanSide; readonly headerVersions: HeaderVersions } {
-  const { fromChart, chart, name = from.release.name, namespace = from.release.namespace } = options
-  const hasHeaderNames = from.kind === 'values' && from.installer === null
-  const withOptionNames = hasHeaderNames
-    ? { ...from, release: { ...(name && { name }), ...(namespace && { namespace }) } }
-    : from
-  const running = fromChart === undefined ? withOptionNames : dropHeaderVersion(withOptionNames)
-  const runningVersion = fromChart ?? running.exactChartVersion ?? running.declaredChart?.minor
-  const isIgnored =
-    chart !== undefined ||
-    getHeaderVersion(to) === getHeaderVersion(from) ||
-    (runningVersion !== undefined && isHeaderBehind(to, runningVersion))
-  const newSide = isIgnored ? dropHeaderVersion(to) : to
-  const [fromHeader, toHeader] = [getHeaderVersion(running), getHeaderVersion(newSide)]
-  return {
-    running,
-    written: newSide,
-    headerVersions: { ...(fromHeader && { from: fromHeader }), ...(toHeader && { to: toHeader }) },
-  }
-}
-
-/** Says which versions are taken from header comments, each with the option that sets it. */
-export const describeHeaderVersions = ({ from, to }: HeaderVersions): readonly string[] => [
-  ...(from
-    ? [
-        `The running version ${from} is taken from the header comment, which may be outdated. This plan is wrong for any other. Set it with --from-chart.`,
-      ]
-    : []),
-  ...(to
-    ? [`The new version ${to} is taken from the header comment of the new file. Set another with --chart.`]
-    : []),
-]
-
-/** One side of the change (`--from` or `--to`), with its files. */
+/** One side of the change, with the files that it was read from. */
 export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
-
-/**
- * Reads one side of the change; null if it has no values, with the reason as a note.
- * @param conversionMinor the chart minor version for values in the format before 0.20; the latest possible
- *   one if not given
- */
-export async function readSide(
-  io: ReadingIo,
-  option: string,
-  files: readonly PathOrText[] | undefined,
-  conversionMinor?: string,
-): Promise<PlanSide | null> {
-  if (!files) throw new UsageError(`${option} is missing`)
-  const sources: NamedText[] = []
-  for (const file of files) sources.push(await readPathOrText(io, file))
-  const imported = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
-  const isOld = imported.ok && imported.convertedFromDistro !== null && conversionMinor !== undefined
-  const accepted = reportAndUnwrapImport(
-    io,
-    sources,
-    isOld ? await importFilesAsRelease(sources, { chart: conversionMinor }) : imported,
-  )
-  // `file` is the text that the release is installed from. With plain Helm, that is the values file itself.
-  const file = accepted?.isValuesFile ? (sources[0]?.text ?? null) : (accepted?.file ?? null)
-  return accepted && { ...accepted, file, sources }
-}
-
-/**
- * The version of each side comes from its option, else from its file, else from the other side. Without any,
- * it is the newest one with all settings of the side.
- */
-export async function loadSideCharts(
-  options: Pick<ChangeInput, 'fromChart'> & { readonly chart?: string | undefined },
-  running: ImportedRelease,
-  wanted: ImportedRelease,
-): Promise<readonly [LoadedChart, LoadedChart]> {
-  const statedFrom = options.fromChart ?? getSupportedVersion(running)
-  const statedTo = options.chart ?? getSupportedVersion(wanted)
-  // A side's `target` is the newest minor version that has all of its settings.
-  const newest = wanted.targetMinor
-  const fallbackFrom = compareMinors(running.targetMinor, newest) < 0 ? running.targetMinor : newest
-  const newVersion = statedTo ?? statedFrom ?? newest
-  const now = await loadBuiltInChartOrThrow(statedFrom ?? statedTo ?? fallbackFrom)
-  const next = await loadBuiltInChartOrThrow(newVersion)
-  // A bare "0.36" means the patch release that our templates come from. If a later one is running, keep it
-  // instead of downgrading.
-  const isAhead =
-    parsePatchNumber(newVersion) === null && isLaterPatch(now.catalog.chartVersion, next.catalog.chartVersion)
-  return [now, isAhead ? now : next]
-}
-
-/** The chart version in a file; undefined if there is none, or if it is not supported. */
-export const getSupportedVersion = ({
-  exactChartVersion,
-  declaredChart,
-}: ImportedRelease): string | undefined =>
-  declaredChart ? (exactChartVersion ?? declaredChart.minor) : undefined
 
 /** A fact about the running release that neither the files nor the options give. */
 export type Assumed = 'version' | 'name' | 'namespace'
 
-/**
- * Lists the facts that must be assumed. The new file can supply the name and namespace, which stay the same,
- * but not the running version.
- */
-export const listAssumedFacts = (
-  options: Pick<ChangeInput, 'fromChart' | 'name' | 'namespace'>,
-  running: ImportedRelease,
-  wanted: ImportedRelease,
-): readonly Assumed[] => [
-  ...((options.fromChart ?? getSupportedVersion(running)) === undefined ? ['version' as const] : []),
-  ...(['name', 'namespace'] as const).filter(
-    (part) => (options[part] ?? running.release[part] ?? wanted.release[part]) === undefined,
-  ),
-]
+/** Charts before this one are called legacy. Their values have another format, and must be converted. */
+export const firstCurrentMinor = '0.20'
 
-export const resolveRelease = (
+/** Matches the chart versions from 0.0 to 0.19, such as `0.9` and `v0.19.7`. */
+const legacyVersionPattern = /^v?0\.1?\d(?:\.|$)/
+
+/** Matches `v0.24.1`, in which the minor version is `0.24`. */
+const chartVersionPattern = /^v?(?<minor>0\.\d+)/
+
+/** Reads the files of `--from`. Returns null if they cannot be imported; the reason has then been printed. */
+export async function readRunningSide(
+  io: ReadingIo,
   options: ChangeInput,
-  running: ImportedRelease,
-  wanted: ImportedRelease,
-): Release => ({
-  name: options.name ?? running.release.name ?? wanted.release.name ?? defaultConfig.release.name,
-  namespace:
-    options.namespace ??
-    running.release.namespace ??
-    wanted.release.namespace ??
-    defaultConfig.release.namespace,
-  isUpgrade: true,
-})
+): Promise<{ readonly runningSide: PlanSide; readonly hasLegacyValues: boolean } | null> {
+  const optionVersion = options.fromChart ?? null
+  const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(optionVersion))
+  if (!runningSide) return null
+  if (optionVersion !== null) return { runningSide, hasLegacyValues: isLegacyVersion(optionVersion) }
+  const wasConvertedFromLegacyFormat = runningSide.convertedFromDistro !== null
+  const hasLegacyValues = isLegacyVersion(runningSide.exactChartVersion) || wasConvertedFromLegacyFormat
+  return { runningSide, hasLegacyValues }
+}
+
+function isLegacyVersion(chartVersion: string | null): boolean {
+  return legacyVersionPattern.test(chartVersion ?? '')
+}
+
+/** Chooses the chart minor version that legacy values of the running side are converted to. */
+function chooseConversionMinor(runningVersion: string | null): string {
+  if (runningVersion === null || isLegacyVersion(runningVersion)) return firstCurrentMinor
+  return chartVersionPattern.exec(runningVersion)?.groups?.['minor'] ?? runningVersion
+}
+
+/**
+ * Reads one side of the change. Returns null if it cannot be imported; the reason has then been printed.
+ * @param conversionMinor the chart minor version that legacy values are converted to; by default the latest
+ *   possible one
+ */
+export async function readSide(
+  io: ReadingIo,
+  optionName: string,
+  files: readonly PathOrText[] | undefined,
+  conversionMinor?: string,
+): Promise<PlanSide | null> {
+  if (!files) throw new UsageError(`${optionName} is missing`)
+  const sources: NamedText[] = []
+  for (const file of files) sources.push(await readPathOrText(io, file))
+
+  let importResult = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
+  const wasConvertedFromLegacyFormat = importResult.ok && importResult.convertedFromDistro !== null
+  if (wasConvertedFromLegacyFormat && conversionMinor !== undefined) {
+    importResult = await importFilesAsRelease(sources, { chart: conversionMinor })
+  }
+  const release = reportAndUnwrapImport(io, sources, importResult)
+  if (!release) return null
+  // With plain Helm, the file that installs the release is the values file itself.
+  const installerFileText = release.isValuesFile ? sources[0]?.text : release.file
+  return { ...release, file: installerFileText ?? null, sources }
+}
+
+/**
+ * Loads the chart of each side. Its version comes from the side's option, else from its file, else from the
+ * other side. If none of these gives one, it is the newest version that has all the settings.
+ */
+export async function loadSideCharts(
+  options: Pick<ChangeInput, 'fromChart'> & { readonly chart?: string | undefined },
+  runningSide: ImportedRelease,
+  newSide: ImportedRelease,
+): Promise<{ readonly runningChart: LoadedChart; readonly newChart: LoadedChart }> {
+  const statedRunningVersion = options.fromChart ?? getSupportedVersion(runningSide)
+  const statedNewVersion = options.chart ?? getSupportedVersion(newSide)
+  const runningVersion =
+    statedRunningVersion ?? statedNewVersion ?? pickOlderMinor(runningSide.targetMinor, newSide.targetMinor)
+  const newVersion = statedNewVersion ?? statedRunningVersion ?? newSide.targetMinor
+  const runningChart = await loadBuiltInChartOrThrow(runningVersion)
+  const newChart = await loadBuiltInChartOrThrow(newVersion)
+
+  // A bare "0.36" means the patch version that our templates come from. If a later one is running, keep it
+  // instead of downgrading.
+  const isBareMinor = parsePatchNumber(newVersion) === null
+  const wouldDowngradePatch =
+    isBareMinor && isLaterPatch(runningChart.catalog.chartVersion, newChart.catalog.chartVersion)
+  return { runningChart, newChart: wouldDowngradePatch ? runningChart : newChart }
+}
+
+function pickOlderMinor(firstMinor: string, secondMinor: string): string {
+  return compareMinors(firstMinor, secondMinor) < 0 ? firstMinor : secondMinor
+}
+
+/** Returns the chart version that a file states, or undefined if it states none that we support. */
+export function getSupportedVersion({
+  exactChartVersion,
+  declaredChart,
+}: ImportedRelease): string | undefined {
+  if (!declaredChart) return undefined
+  return exactChartVersion ?? declaredChart.minor
+}
+
+/** The new file can supply the name and the namespace, which stay the same, but not the running version. */
+export function listAssumedFacts(
+  options: Pick<ChangeInput, 'fromChart' | 'name' | 'namespace'>,
+  runningSide: ImportedRelease,
+  newSide: ImportedRelease,
+): readonly Assumed[] {
+  const assumedFacts: Assumed[] = []
+  const runningVersion = options.fromChart ?? getSupportedVersion(runningSide)
+  if (runningVersion === undefined) assumedFacts.push('version')
+  for (const field of ['name', 'namespace'] as const) {
+    const statedValue = options[field] ?? runningSide.release[field] ?? newSide.release[field]
+    if (statedValue === undefined) assumedFacts.push(field)
+  }
+  return assumedFacts
+}
+
+/** Takes the name and the namespace from the options, else from a side, else from the defaults. */
+export function resolveRelease(
+  options: ChangeInput,
+  runningSide: ImportedRelease,
+  newSide: ImportedRelease,
+): Release {
+  const resolveField = (field: 'name' | 'namespace'): string =>
+    options[field] ?? runningSide.release[field] ?? newSide.release[field] ?? defaultConfig.release[field]
+  return { name: resolveField('name'), namespace: resolveField('namespace'), isUpgrade: true }
+}

@@ -3,12 +3,19 @@ import type { KnownSecrets } from './known-secrets.ts'
 
 // Decides which files of a repository are searched for secrets at once, and which only if needed.
 
-/** Objects that install something, or from which an installation takes values. */
-const passesValues =
+/**
+ * Matches a manifest that may install a virtual cluster, or hold values for one. Such a manifest mentions
+ * vCluster, Flux, Argo CD or Kustomize, or has a line such as `kind: SealedSecret` or `kind: HelmRelease`.
+ */
+const installerOrValuesPattern =
   /v(?:irtual)?cluster|fluxcd|argoproj|kustomize|^kind:[ \t]*["']?(?:\w*(?:Secret|List)|ConfigMap|Kustomization|Component|Helm|Application)/im
 
-/** Kustomize can copy a field of any object into another one. */
-const copiesFields = /^(?:replacements|vars):|\bReplacementTransformer\b/m
+/**
+ * Matches the features of Kustomize that copy a field of any object into another, such as `replacements:`.
+ */
+const fieldCopyPattern = /^(?:replacements|vars):|\bReplacementTransformer\b/m
+
+const kindLinePattern = /^kind:/m
 
 /**
  * Registers the files of a repository with the collector of secrets. Most are manifests of other software,
@@ -16,12 +23,12 @@ const copiesFields = /^(?:replacements|vars):|\bReplacementTransformer\b/m
  * message about it, so it is searched only if the report names it.
  */
 export function addFileSecrets(secrets: KnownSecrets, files: readonly NamedFile[]): void {
-  const isAnyCopied = files.some(({ text }) => copiesFields.test(text))
-  for (const { name, text, unreadReason: wasNotRead } of files) {
-    if (wasNotRead) continue
-    const isManifest = /^kind:/m.test(text)
-    const mayReachValues = isAnyCopied || !isManifest || passesValues.test(text)
-    if (mayReachValues) secrets.add(text, name)
-    else secrets.addWhenNamed(text, name)
+  const doesAnyFileCopyFields = files.some(({ text }) => fieldCopyPattern.test(text))
+  for (const { name: filePath, text, unreadReason } of files) {
+    if (unreadReason) continue
+    const isManifest = kindLinePattern.test(text)
+    const mayReachValues = doesAnyFileCopyFields || !isManifest || installerOrValuesPattern.test(text)
+    if (mayReachValues) secrets.add(text, filePath)
+    else secrets.addWhenNamed(text, filePath)
   }
 }

@@ -2,50 +2,73 @@ import type { JsonObject } from '../../core/index.ts'
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/markdown.ts'
 
+// The command line removes the secrets of its inputs from everything that it prints. This file finds those
+// secrets, and lists the forms in which they could appear in the output.
+
 const maxNestingDepth = 3
-const textInQuotes = /^(["'])(.*)\1$/s
+/** Matches `"text"` and `'text'`. */
+const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/s
 /** Matches a line without spaces that is not a YAML key, which would end in a colon. */
-const singleWordLine = /^\S*[^\s:]$/
+const singleWordPattern = /^\S*[^\s:]$/
 /** Matches a control character other than white space, or the mark for bytes that are not UTF-8. */
-const binaryCharacter = /[^\P{C}\s]|\ufffd/u
+const binaryCharacterPattern = /(?!\s)\p{C}|\ufffd/u
+const base64Pattern = /^[A-Za-z\d+/]+={0,2}$/
+const base64GroupLength = 4
 
 /**
  * Finds the secrets in a text or in values, including nested ones. For example, a Secret may contain a file
  * in base64, which contains a URL with a password.
  */
-export const findNestedSecrets = (input: string | JsonObject): readonly string[] =>
-  listSecrets(input).flatMap((part) => unpack(part, maxNestingDepth))
-
-/** Lists a secret without its quotes, and the secrets inside it, down to `depth` levels. */
-function unpack(part: string, depth: number): readonly string[] {
-  const secret = part.trim().replace(textInQuotes, '$2')
-  // In a secret of several lines, only lines without spaces count, such as those of a private key. The rest
-  // is ordinary text.
-  const directSecrets = secret.includes('\n')
-    ? secret.split('\n').flatMap((line) => singleWordLine.exec(line.trim())?.[0] ?? [])
-    : [secret]
-  if (depth === 0) return directSecrets
-  const inner = [...listSecrets(secret), decodeBase64Text(secret)].filter(
-    (text) => text !== '' && text !== secret,
-  )
-  return [...directSecrets, ...inner.flatMap((text) => unpack(text, depth - 1))]
+export function findNestedSecrets(input: string | JsonObject): readonly string[] {
+  return listSecrets(input).flatMap((secret) => listWithInnerSecrets(secret, maxNestingDepth))
 }
 
-/** Decodes base64. Returns an empty string if the input is not base64, or does not contain text. */
-function decodeBase64Text(text: string): string {
-  if (text.length % 4 !== 0 || !/^[A-Za-z\d+/]+={0,2}$/.test(text)) return ''
-  const decoded = Buffer.from(text, 'base64').toString()
-  return binaryCharacter.test(decoded) ? '' : decoded
+/** Lists a secret without its quotes, followed by the secrets inside it. */
+function listWithInnerSecrets(rawSecret: string, remainingDepth: number): readonly string[] {
+  const secret = rawSecret.trim().replace(quotedTextPattern, '$<content>')
+  const directSecrets = splitIntoSecretLines(secret)
+  if (remainingDepth === 0) return directSecrets
+  const innerTexts = [...listSecrets(secret), decodeBase64Text(secret)]
+  const innerSecrets = innerTexts
+    .filter((text) => text !== '' && text !== secret)
+    .flatMap((text) => listWithInnerSecrets(text, remainingDepth - 1))
+  return [...directSecrets, ...innerSecrets]
 }
 
 /**
- * Lists the ways in which a report may write a secret: quoted for JSON, YAML or a shell, in Markdown, in a
- * URL, and in base64.
+ * In a secret of several lines, only lines without spaces count, such as those of a private key. The other
+ * lines are ordinary text.
  */
-export const listSpellings = (secret: string): readonly string[] => [
-  ...[secret, JSON.stringify(secret).slice(1, -1)].flatMap((text) => [text, escapeMarkdownText(text)]),
-  secret.replaceAll("'", "''"),
-  secret.replaceAll("'", "'\\''"),
-  encodeURIComponent(Buffer.from(secret).toString()),
-  Buffer.from(secret).toString('base64'),
-]
+function splitIntoSecretLines(secret: string): readonly string[] {
+  if (!secret.includes('\n')) return [secret]
+  const lines = secret.split('\n').map((line) => line.trim())
+  return lines.filter((line) => singleWordPattern.test(line))
+}
+
+/** Returns an empty string if the input is not base64, or does not contain text. */
+function decodeBase64Text(text: string): string {
+  const isBase64 = text.length % base64GroupLength === 0 && base64Pattern.test(text)
+  if (!isBase64) return ''
+  const decodedText = Buffer.from(text, 'base64').toString()
+  return binaryCharacterPattern.test(decodedText) ? '' : decodedText
+}
+
+/** Lists the ways in which a report may write a secret, starting with the secret itself. */
+export function listSpellings(secret: string): readonly string[] {
+  const jsonForm = JSON.stringify(secret).slice(1, -1)
+  const yamlForm = secret.replaceAll("'", "''")
+  const shellForm = secret.replaceAll("'", "'\\''")
+  const bytes = Buffer.from(secret)
+  // The detour through bytes replaces unpaired surrogates, for which `encodeURIComponent` would throw.
+  const urlForm = encodeURIComponent(bytes.toString())
+  return [
+    secret,
+    escapeMarkdownText(secret),
+    jsonForm,
+    escapeMarkdownText(jsonForm),
+    yamlForm,
+    shellForm,
+    urlForm,
+    bytes.toString('base64'),
+  ]
+}

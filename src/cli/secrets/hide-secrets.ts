@@ -4,33 +4,52 @@ import { toLogSafeJson } from '../safe-text.ts'
 import { KnownSecrets } from './known-secrets.ts'
 
 /**
- * Wraps the input and output of one command, so that the secrets of everything it reads are removed from
+ * Matches `--name team-a`, `--namespace=team-a` and ` -n team-a`. The space before `-n` keeps the end of a
+ * word from matching.
+ */
+const nameOptionPattern = /(?:--name|--namespace| -n)[ =](?<name>\S+)/g
+
+const jsonStartPattern = /^[[{]/
+
+/**
+ * Wraps the input and output of one command, so that the secrets of everything it reads are redacted in
  * everything it prints. Only `outUnredacted` keeps them.
  */
 export function createRedactingIo(io: Io, args: readonly string[]): Io {
   const secrets = new KnownSecrets()
-  // An argument such as `--set password=…` may contain a secret, too.
-  for (const arg of args) if (arg.includes('=')) secrets.add(arg)
+  for (const arg of args) {
+    // An argument such as `--set password=…` may contain a secret, too.
+    if (arg.includes('=')) secrets.add(arg)
+  }
   // The release name and the namespace must stay readable, even if a password is the same word.
-  for (const [, name = ''] of args.join(' ').matchAll(/(?:--name|--namespace| -n)[ =](\S+)/g))
-    secrets.addName(name)
+  for (const name of listReleaseAndNamespaceNames(args)) secrets.addName(name)
   return {
     ...io,
     secrets,
-    out: (text) => io.out(typeof text === 'string' ? hideInReport(text, secrets) : text),
+    out: (textOrBytes) =>
+      io.out(typeof textOrBytes === 'string' ? redactReport(textOrBytes, secrets) : textOrBytes),
     outUnredacted: (text) => io.out(text),
     err: (text) => io.err(secrets.hide(text)),
   }
 }
 
-function hideInReport(text: string, secrets: KnownSecrets): string {
-  // The text is passed because the files that it names are searched for secrets only now.
-  if (secrets.isEmpty(text)) return text
-  const json = parseReport(text)
-  return json === null ? secrets.hide(text) : `${toLogSafeJson(secrets.hideInJson(json), 2)}\n`
+function listReleaseAndNamespaceNames(args: readonly string[]): readonly string[] {
+  // An option and its value can be one argument or two, so the search runs over the whole command line.
+  const commandLine = args.join(' ')
+  return [...commandLine.matchAll(nameOptionPattern)].map((match) => match.groups?.['name'] ?? '')
 }
 
-/** Null if the report is not JSON. */
-function parseReport(text: string): Json {
-  return /^[[{]/.test(text) ? (parseJson(text) ?? null) : null
+/** A report in JSON is redacted string by string, so that it remains valid JSON. */
+function redactReport(report: string, secrets: KnownSecrets): string {
+  secrets.includeFilesNamedInText(report)
+  if (secrets.isEmpty()) return report
+  const json = parseJsonReport(report)
+  if (json === null) return secrets.hide(report)
+  return `${toLogSafeJson(secrets.hideInJson(json), 2)}\n`
+}
+
+/** Returns null if the report is not JSON. */
+function parseJsonReport(report: string): Json {
+  if (!jsonStartPattern.test(report)) return null
+  return parseJson(report) ?? null
 }

@@ -6,128 +6,152 @@ import { minSecretCharacters, StringReplacer } from './replace-strings.ts'
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and
 // replaces them wherever they appear in its output.
 
+/** The text of a file or of an argument, or parsed values. */
+type SearchableInput = string | JsonObject
+
 /**
  * Longer texts are not searched. They are either logs, of which the diagnosis redacts what it quotes, or
  * files that no reader accepts.
  */
 const maxSearchedCharacters = 2 * 1024 * 1024
 
-/**
- * Checks for a secret that could also appear in a report by chance: a short word, a number or a plain URL.
- */
-const isOrdinary = (secret: string): boolean =>
-  secret.length < minSecretCharacters ||
-  /^(?:[a-z.-]{0,11}|[\d.]{0,9}|\w+:\/\/[\w.-]+(?::\d+)?\/?)$/i.test(secret)
+/** Matches a short word (`postgres`), a number (`10.0.0.1`) or a URL without a path (`https://a.io:443`). */
+const commonTextPattern = /^(?:[a-z.-]{0,11}|[\d.]{0,9}|\w+:\/\/[\w.-]+(?::\d+)?\/?)$/i
 
 /** Matches the name of an object, release or namespace in YAML or JSON, such as `name: team-a`. */
-const objectNames =
-  /\b(?:name|namespace|releaseName|targetNamespace)["']?: {1,9}["']?([a-z\d.-]+)(?=["',}\s]|$)/g
+const objectNamePattern =
+  /\b(?:name|namespace|releaseName|targetNamespace)["']?: {1,9}["']?(?<name>[a-z\d.-]+)(?=["',}\s]|$)/g
 
 /**
- * Matches the places where even an ordinary word is hidden: in quotes, as the password of a URL, and as a
- * number that is too long to be a count or a usual port.
+ * Matches a word where it is likely to be a value: in quotes (`"word"`), as the password of a URL
+ * (`user:word@host`), or as a number that is too long to be a count or a usual port.
  */
-const quotedValue = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d{5,}(?!\w)/g
+const likelyValuePattern = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d{5,}(?!\w)/g
 
-/** Splits a text into runs of letters and digits, which no output format escapes. */
-const splitWords = (text: string): readonly string[] => text.match(/[a-z\d]+/gi) ?? []
+const fieldNamePattern = /^[a-z]+$/i
+const extensionPattern = /\.\w+$/
+const separatorPattern = /[/\\]/
+const separatorOrExtensionPattern = /[/\\]|\.\w+$/
 
-/** The secrets in the inputs of a command. Inputs are searched only when something is to be hidden. */
+/** The secrets in the inputs of a command. Searching is slow, so it waits until the secrets are needed. */
 export class KnownSecrets {
-  readonly #inputs = new Set<string | JsonObject>()
-  /** Inputs that were already searched, because a file is read again for each of its releases. */
-  readonly #searched = new Set<string | JsonObject>()
-  /** Names of files and objects, without which a report is useless. */
-  readonly #names = new Set<string>()
-  /** All secrets that were found. */
-  readonly #seen = new Set<string>()
-  /** The secrets that could appear by chance. They are hidden only where `quotedValue` matches. */
-  readonly #ordinary = new Set<string>()
-  /** Hides all other secrets, wherever they appear. */
-  readonly #replacer = new StringReplacer()
-  /** Texts that are not searched yet, by a word of the name of their file. */
-  readonly #waiting = new Map<string, string[]>()
+  readonly #pendingInputs = new Set<SearchableInput>()
+  /** A file is read again for each of its releases, but is searched only once. */
+  readonly #searchedInputs = new Set<SearchableInput>()
+  /** The texts of the files from `addDeferredFile`, by the last word of their file name. */
+  readonly #deferredTextsByWord = new Map<string, string[]>()
+  /** The names of files and objects, without which a report is useless. */
+  readonly #readableNames = new Set<string>()
 
-  /** Adds a file that is searched only when a text names it. */
-  addWhenNamed(text: string, file: string): void {
-    // The last word before the extension: `db` for `apps/shop-db.yaml`.
-    const word = splitWords(file.replace(/\.\w+$/, '')).at(-1)
-    if (word === undefined) {
-      this.add(text, file)
-      return
-    }
-    const texts = this.#waiting.get(word) ?? []
-    texts.push(text)
-    this.#waiting.set(word, texts)
-    // For now, only the name of the file is added.
-    this.add('', file)
-  }
+  readonly #allSecrets = new Set<string>()
+  /** The secrets that could appear by chance. They are redacted only where `likelyValuePattern` matches. */
+  readonly #commonSecrets = new Set<string>()
+  /** Redacts all secrets that are not common, wherever they appear. */
+  readonly #redactor = new StringReplacer()
 
-  /** Adds a name that commands need, even if a password is the same word. */
-  addName(name: string): void {
-    this.#names.add(name)
-  }
-
-  /** Adds the text of a file, or values. */
-  add(input: string | JsonObject, file = ''): this {
-    if (typeof input !== 'string' || input.length <= maxSearchedCharacters) this.#inputs.add(input)
-    // Each folder of the path is a name, and so is the file without its extension.
-    for (const name of file.split(/[/\\]|\.\w+$/)) this.#names.add(name)
-    // A comment such as "Secret: examples/db.yaml" names a file by the end of its path.
-    const parts = file.split(/[/\\]/)
-    for (const start of parts.keys()) this.#names.add(parts.slice(start).join('/'))
+  /** Adds a text or values, in which secrets are to be found. The path of the file stays readable. */
+  add(input: SearchableInput, filePath = ''): this {
+    const isTooLong = typeof input === 'string' && input.length > maxSearchedCharacters
+    if (!isTooLong) this.#pendingInputs.add(input)
+    this.#keepFilePathReadable(filePath)
     return this
   }
 
-  /**
-   * Replaces each secret in a text with the placeholder. Secrets that are ordinary words are replaced only in
-   * quotes and URLs, and as long numbers.
-   */
-  hide(text: string): string {
-    if (text === '' || this.isEmpty(text)) return text
-    return this.#replacer
-      .replace(text)
-      .replaceAll(quotedValue, (word) => (this.#ordinary.has(word) ? secretPlaceholder : word))
+  /** Adds a file that is searched only if a text to redact names it. */
+  addWhenNamed(text: string, filePath: string): void {
+    // This is `db` for `apps/shop-db.yaml`.
+    const lastWord = splitWords(filePath.replace(extensionPattern, '')).at(-1)
+    if (lastWord === undefined) {
+      this.add(text, filePath)
+      return
+    }
+    const texts = this.#deferredTextsByWord.get(lastWord) ?? []
+    texts.push(text)
+    this.#deferredTextsByWord.set(lastWord, texts)
+    this.#keepFilePathReadable(filePath)
   }
 
-  /** Hides the secrets in all strings of a JSON value. A key of letters alone is a field name, and stays. */
+  /** Turns the deferred files that a text names into ordinary inputs, because the text may quote them. */
+  includeFilesNamedInText(text: string): void {
+    if (this.#deferredTextsByWord.size === 0) return
+    for (const word of splitWords(text)) {
+      for (const fileText of this.#deferredTextsByWord.get(word) ?? []) this.add(fileText)
+      this.#deferredTextsByWord.delete(word)
+    }
+  }
+
+  /** Protects a name that printed commands need. A secret that equals the name counts as common. */
+  addName(name: string): void {
+    this.#readableNames.add(name)
+  }
+
+  /** Checks that no input has a secret. Inputs that were not searched yet are searched now. */
+  isEmpty(): boolean {
+    if (this.#pendingInputs.size > 0) this.#searchPendingInputs()
+    return this.#allSecrets.size === 0
+  }
+
+  /** Replaces each secret in a text with the placeholder. */
+  hide(text: string): string {
+    if (text === '') return text
+    this.includeFilesNamedInText(text)
+    if (this.isEmpty()) return text
+    const redactCommonSecret = (word: string): string =>
+      this.#commonSecrets.has(word) ? secretPlaceholder : word
+    return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactCommonSecret)
+  }
+
+  /** Redacts all strings of a JSON value. A key of letters alone is a field name, and stays. */
   hideInJson(value: Json): Json {
     if (typeof value === 'string') return this.hide(value)
     if (Array.isArray(value)) return value.map((item: Json) => this.hideInJson(item))
     if (!isObject(value)) return value
     return Object.fromEntries(
       Object.entries(value).map(([key, child]) => [
-        /^[a-z]+$/i.test(key) ? key : this.hide(key),
+        fieldNamePattern.test(key) ? key : this.hide(key),
         this.hideInJson(child),
       ]),
     )
   }
 
-  /**
-   * Checks whether the inputs have no secret. It first searches the inputs that are new, and the waiting
-   * files that `report` names.
-   */
-  isEmpty(report = ''): boolean {
-    for (const word of this.#waiting.size > 0 ? splitWords(report) : []) {
-      for (const text of this.#waiting.get(word) ?? []) this.add(text)
-      this.#waiting.delete(word)
-    }
-    if (this.#inputs.size > 0) this.#search()
-    return this.#seen.size === 0
+  /** For `apps/db.yaml`, this protects the names `apps`, `db`, `apps/db.yaml` and `db.yaml`. */
+  #keepFilePathReadable(filePath: string): void {
+    for (const name of filePath.split(separatorOrExtensionPattern)) this.#readableNames.add(name)
+    // A comment such as "Secret: examples/db.yaml" names a file by the end of its path.
+    const segments = filePath.split(separatorPattern)
+    for (const startIndex of segments.keys()) this.#readableNames.add(segments.slice(startIndex).join('/'))
   }
 
-  #search(): void {
-    const inputs = [...this.#inputs].filter((input) => !this.#searched.has(input))
-    for (const input of inputs) this.#searched.add(input)
-    this.#inputs.clear()
-    for (const input of inputs)
-      if (typeof input === 'string')
-        for (const [, name = ''] of input.matchAll(objectNames)) this.#names.add(name)
-    for (const secret of inputs.flatMap(findNestedSecrets)) {
-      if (secret === '' || this.#seen.has(secret)) continue
-      this.#seen.add(secret)
-      if (isOrdinary(secret) || this.#names.has(secret)) this.#ordinary.add(secret)
-      else for (const spelling of new Set(listSpellings(secret))) this.#replacer.add(spelling)
+  #searchPendingInputs(): void {
+    const newInputs = [...this.#pendingInputs].filter((input) => !this.#searchedInputs.has(input))
+    this.#pendingInputs.clear()
+    // The names come first, because they decide how a secret is redacted.
+    for (const input of newInputs) {
+      this.#searchedInputs.add(input)
+      if (typeof input === 'string') this.#keepObjectNamesReadable(input)
     }
+    for (const secret of newInputs.flatMap(findNestedSecrets)) this.#rememberSecret(secret)
   }
+
+  #keepObjectNamesReadable(text: string): void {
+    for (const match of text.matchAll(objectNamePattern))
+      this.#readableNames.add(match.groups?.['name'] ?? '')
+  }
+
+  #rememberSecret(secret: string): void {
+    if (secret === '' || this.#allSecrets.has(secret)) return
+    this.#allSecrets.add(secret)
+    const couldAppearByChance =
+      secret.length < minSecretCharacters || commonTextPattern.test(secret) || this.#readableNames.has(secret)
+    if (couldAppearByChance) {
+      this.#commonSecrets.add(secret)
+      return
+    }
+    for (const form of new Set(listSpellings(secret))) this.#redactor.addSecret(form)
+  }
+}
+
+/** Splits a text into runs of letters and digits, which no output format escapes. */
+function splitWords(text: string): readonly string[] {
+  return text.match(/[a-z\d]+/gi) ?? []
 }

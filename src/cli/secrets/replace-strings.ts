@@ -1,57 +1,64 @@
 import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 
-/** Strings are indexed by their first characters, so none may be shorter than this. */
+/** Secrets are indexed by this many first characters, so none may be shorter. */
 export const minSecretCharacters = 6
-/** Longer strings are searched in pieces, which limits the work at each position. */
+/** Longer secrets are searched in pieces, which limits the work at each position. */
 const maxPieceCharacters = 64
 
-/** The last piece overlaps the one before it, so that it is not too short to be indexed. */
-function splitIntoPieces(text: string): readonly string[] {
-  return Array.from({ length: Math.ceil(text.length / maxPieceCharacters) }, (_, index) => {
-    const start = Math.max(0, Math.min(index * maxPieceCharacters, text.length - maxPieceCharacters))
-    return text.slice(start, start + maxPieceCharacters)
-  })
-}
-
-/** Replaces many strings by the placeholder, in a time that does not depend on their number. */
+/** Replaces many secrets by a placeholder, in a time that does not depend on their number. */
 export class StringReplacer {
-  /** The pieces by their first characters. */
-  readonly #pieces = new Map<string, Set<string>>()
+  readonly #piecesByPrefix = new Map<string, Set<string>>()
 
-  add(text: string): void {
-    for (const piece of splitIntoPieces(text)) {
-      const head = piece.slice(0, minSecretCharacters)
-      const pieces = this.#pieces.get(head) ?? new Set()
-      this.#pieces.set(head, pieces.add(piece))
+  addSecret(secret: string): void {
+    for (const piece of splitIntoPieces(secret)) {
+      const prefix = piece.slice(0, minSecretCharacters)
+      const piecesWithPrefix = this.#piecesByPrefix.get(prefix) ?? new Set<string>()
+      this.#piecesByPrefix.set(prefix, piecesWithPrefix)
+      piecesWithPrefix.add(piece)
       // Messages shorten long values, so each start of the piece with an ellipsis counts, too.
-      for (let end = minSecretCharacters; end < piece.length; end++) pieces.add(`${piece.slice(0, end)}…`)
+      for (let length = minSecretCharacters; length < piece.length; length++) {
+        piecesWithPrefix.add(`${piece.slice(0, length)}…`)
+      }
     }
   }
 
-  replace(text: string): string {
-    if (this.#pieces.size === 0) return text
-    let result = ''
-    // The end of the last match, or -1 before the first. Matches that touch or overlap share one placeholder.
-    let end = -1
+  /** Matches that touch or overlap share one placeholder. */
+  redact(text: string): string {
+    if (this.#piecesByPrefix.size === 0) return text
+    let redactedText = ''
+    let hasMatched = false
+    let lastMatchEnd = 0
     for (let position = 0; position < text.length; position++) {
-      const length = this.#lengthAt(text, position)
-      if (length === 0) continue
-      if (position > end) result += text.slice(Math.max(0, end), position) + secretPlaceholder
-      end = Math.max(end, position + length)
+      const matchLength = this.#measureLongestMatch(text, position)
+      if (matchLength === 0) continue
+      const continuesLastMatch = hasMatched && position <= lastMatchEnd
+      if (!continuesLastMatch) redactedText += text.slice(lastMatchEnd, position) + secretPlaceholder
+      hasMatched = true
+      lastMatchEnd = Math.max(lastMatchEnd, position + matchLength)
     }
-    return result + text.slice(Math.max(0, end))
+    return redactedText + text.slice(lastMatchEnd)
   }
 
   /** Returns the length of the longest piece that starts at a position, or 0 if none does. */
-  #lengthAt(text: string, position: number): number {
-    const pieces = this.#pieces.get(text.slice(position, position + minSecretCharacters))
-    if (!pieces) return 0
-    for (
-      let length = Math.min(maxPieceCharacters, text.length - position);
-      length >= minSecretCharacters;
-      length--
-    )
-      if (pieces.has(text.slice(position, position + length))) return length
+  #measureLongestMatch(text: string, position: number): number {
+    const prefix = text.slice(position, position + minSecretCharacters)
+    const piecesWithPrefix = this.#piecesByPrefix.get(prefix)
+    if (!piecesWithPrefix) return 0
+    const maxLength = Math.min(maxPieceCharacters, text.length - position)
+    for (let length = maxLength; length >= minSecretCharacters; length--) {
+      if (piecesWithPrefix.has(text.slice(position, position + length))) return length
+    }
     return 0
   }
+}
+
+/** The last piece overlaps the one before it, so that it is not too short to be indexed. */
+function splitIntoPieces(secret: string): readonly string[] {
+  const lastPieceStart = Math.max(0, secret.length - maxPieceCharacters)
+  const pieces: string[] = []
+  for (let offset = 0; offset < secret.length; offset += maxPieceCharacters) {
+    const start = Math.min(offset, lastPieceStart)
+    pieces.push(secret.slice(start, start + maxPieceCharacters))
+  }
+  return pieces
 }

@@ -2,17 +2,24 @@ import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 
+/** Matches the line `current-context: NAME`, with or without quotes. */
+const currentContextPattern = /^["']?current-context["']?:[ \t]*["']?(?<name>[^"'\r\n]*?)["']?[ \t]*$/m
+
 /**
  * Returns the context that kubectl uses by default: that of the first file in KUBECONFIG that names one, or
  * null. Nothing else in these files is used.
  */
 export async function readCurrentContext(): Promise<string | null> {
-  const files = process.env['KUBECONFIG']?.split(delimiter).filter(Boolean) ?? []
-  for (const file of files.length > 0 ? files : [join(homedir(), '.kube', 'config')]) {
-    const text = await readFile(file, 'utf8').catch(() => '')
-    // Matches the line `current-context: NAME`, with or without quotes.
-    const [, name = ''] = /^["']?current-context["']?:[ \t]*["']?([^"'\r\n]*?)["']?[ \t]*$/m.exec(text) ?? []
-    if (name !== '') return name
+  for (const filePath of listKubeconfigPaths()) {
+    const text = await readFile(filePath, 'utf8').catch(() => '')
+    const contextName = currentContextPattern.exec(text)?.groups?.['name']
+    if (contextName) return contextName
   }
   return null
+}
+
+function listKubeconfigPaths(): readonly string[] {
+  const pathsFromEnvironment = process.env['KUBECONFIG']?.split(delimiter).filter(Boolean) ?? []
+  if (pathsFromEnvironment.length > 0) return pathsFromEnvironment
+  return [join(homedir(), '.kube', 'config')]
 }

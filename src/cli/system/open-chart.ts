@@ -5,30 +5,40 @@ import { importPackageSupport } from '../charts.ts'
 
 // Reads the user's own chart from disk, for `--chart PATH`.
 
-/** More files than any chart has, but fewer than a home directory. */
+/** This is more than any chart has, but stops the search early if the user names a home directory. */
 const maxFiles = 5000
+
+/**
+ * Opens the chart in a directory or `.tgz`. It must contain vCluster, unless `acceptsAnyChart` is set.
+ * @throws ChartRejection, or an error of Node's file system
+ */
+export async function openChart(
+  chartPath: string,
+  { acceptsAnyChart = false } = {},
+): Promise<OpenedChartPackage> {
+  const { openChartPackage } = await importPackageSupport()
+  const chartContent = await readChartFiles(chartPath)
+  // Templates can ask for the current time.
+  const nowMs = Date.now()
+  return openChartPackage(chartContent, nowMs, { acceptsAnyChart })
+}
+
+/**
+ * Returns the files of a directory, or the bytes of a `.tgz`. It is async so that an error of the file system
+ * becomes a rejected promise.
+ */
+export async function readChartFiles(chartPath: string): Promise<Uint8Array | readonly PackedFile[]> {
+  return statSync(chartPath).isDirectory() ? readFilesRecursively(chartPath) : readFileSync(chartPath)
+}
 
 function readFilesRecursively(folder: string, subfolder = '', files: PackedFile[] = []): PackedFile[] {
   for (const entry of readdirSync(join(folder, subfolder))) {
     const name = subfolder ? `${subfolder}/${entry}` : entry
-    const path = join(folder, name)
-    if (statSync(path).isDirectory()) readFilesRecursively(folder, name, files)
-    else files.push({ name, data: readFileSync(path) })
+    const filePath = join(folder, name)
+    if (statSync(filePath).isDirectory()) readFilesRecursively(folder, name, files)
+    else files.push({ name, data: readFileSync(filePath) })
     if (files.length > maxFiles)
       throw new Error(`${folder} contains more than ${maxFiles} files, so it is not a chart`)
   }
   return files
-}
-
-/** The files of a chart in a directory, or the bytes of a `.tgz`. @throws as Node's file system does */
-export const readChartFiles = async (path: string): Promise<Uint8Array | readonly PackedFile[]> =>
-  statSync(path).isDirectory() ? readFilesRecursively(path) : readFileSync(path)
-
-/**
- * Opens the chart in a directory or `.tgz`. With `anyChart`, it need not be vCluster's. @throws
- * ChartRejection and Node errors
- */
-export async function openChart(path: string, anyChart = false): Promise<OpenedChartPackage> {
-  const { openChartPackage } = await importPackageSupport()
-  return openChartPackage(await readChartFiles(path), Date.now(), { acceptsAnyChart: anyChart })
 }

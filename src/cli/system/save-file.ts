@@ -17,22 +17,24 @@ import { decodeFile } from '../../core/index.ts'
 import { deferSignals } from './defer-signals.ts'
 
 /**
- * Replaces the text of a file that still contains `before`, as UTF-8, and keeps its mode and owner. Links
- * still point to it. Other programs see either the old file or the whole new one, unless it has hard links.
+ * Replaces the text of a file, provided that it still contains `expectedText`. The new text is written as
+ * UTF-8. The file keeps its mode and owner, and links still point to it. Other programs see either the old
+ * file or the whole new one, unless it has hard links.
  * @throws an error that names the reason; the file is then unchanged
  */
-export async function saveFile(path: string, text: string, before: string): Promise<void> {
-  const target = await realpath(path)
-  const stats = await stat(target)
-  if (!stats.isFile()) throw new Error(`${path} is not a regular file`)
-  // A rename would also replace a file that is write-protected.
-  await access(target, constants.W_OK)
-  const oldBytes = await readFile(target)
-  if (decodeFile(oldBytes)?.text !== before) throw new Error(`${path} was changed by another program`)
-  const bytes = encodeText(text, oldBytes)
-  // `nlink` is the number of hard links to the file.
+export async function saveFile(filePath: string, newText: string, expectedText: string): Promise<void> {
+  const realPath = await realpath(filePath)
+  const stats = await stat(realPath)
+  if (!stats.isFile()) throw new Error(`${filePath} is not a regular file`)
+  // Check the permission first, because a rename would replace even a write-protected file.
+  await access(realPath, constants.W_OK)
+  const oldBytes = await readFile(realPath)
+  if (decodeFile(oldBytes)?.text !== expectedText)
+    throw new Error(`${filePath} was changed by another program`)
+  const bytes = encodeText(newText, oldBytes)
+  const hasHardLinks = stats.nlink > 1
   await deferSignals(() =>
-    stats.nlink > 1 ? overwriteInPlace(target, bytes, oldBytes) : replaceAtomically(target, bytes, stats),
+    hasHardLinks ? overwriteInPlace(realPath, bytes, oldBytes) : replaceAtomically(realPath, bytes, stats),
   )
 }
 
@@ -40,10 +42,10 @@ export async function saveFile(path: string, text: string, before: string): Prom
  * Writes into the existing file. That is needed for hard links, whose other names would keep the old text
  * after a rename.
  */
-async function overwriteInPlace(target: string, bytes: Buffer, oldBytes: Buffer): Promise<void> {
+async function overwriteInPlace(realPath: string, bytes: Buffer, oldBytes: Buffer): Promise<void> {
   const write = async (content: Buffer): Promise<void> => {
-    await writeFile(target, content, { flag: 'r+', flush: true })
-    await truncate(target, content.length)
+    await writeFile(realPath, content, { flag: 'r+', flush: true })
+    await truncate(realPath, content.length)
   }
   try {
     await write(bytes)
@@ -54,8 +56,8 @@ async function overwriteInPlace(target: string, bytes: Buffer, oldBytes: Buffer)
   }
 }
 
-async function replaceAtomically(target: string, bytes: Buffer, stats: Stats): Promise<void> {
-  const temporaryPath = join(dirname(target), `.${randomUUID()}.tmp`)
+async function replaceAtomically(realPath: string, bytes: Buffer, stats: Stats): Promise<void> {
+  const temporaryPath = join(dirname(realPath), `.${randomUUID()}.tmp`)
   try {
     const file = await open(temporaryPath, 'wx', stats.mode)
     try {
@@ -64,8 +66,8 @@ async function replaceAtomically(target: string, bytes: Buffer, stats: Stats): P
       await file.close()
     }
     if (!bytes.equals(await readFile(temporaryPath)))
-      throw new Error(`${target} could not be saved completely`)
-    await rename(temporaryPath, target)
+      throw new Error(`${realPath} could not be saved completely`)
+    await rename(temporaryPath, realPath)
   } catch (error) {
     await rm(temporaryPath, { force: true })
     throw error

@@ -4,30 +4,36 @@ import type { Io } from '../command.ts'
 // Standard input, output and error for the commands, with the handling of closed pipes and full disks.
 
 const stdoutDescriptor = 1
+const writeFailureExitCode = 2
 
 /** The escape code that erases the current line of a terminal, and with it what `progress` showed. */
-const clearLine = process.stderr.isTTY ? '\r\u001b[K' : ''
+const clearLineCode = process.stderr.isTTY ? '\r\u001b[K' : ''
 
 /**
- * A reader such as `head` may close the pipe early. The command then runs on without output, so that its exit
- * code is true.
+ * A reader such as `head` may close the pipe early. The command then runs on without output, so that it still
+ * ends with the correct exit code.
  */
-let isClosed = false
+let isStdoutClosed = false
 
-function onOutputError(error: NodeJS.ErrnoException): void {
-  if (isClosed) return
-  isClosed = true
-  if (error.code === 'EPIPE' || error.code === 'ECONNRESET') return
-  process.stderr.write(`${clearLine}vcluster-wizard: the output cannot be written: ${error.message}\n`)
-  process.exit(2)
+function handleStdoutError(error: NodeJS.ErrnoException): void {
+  if (isStdoutClosed) return
+  isStdoutClosed = true
+  const hasReaderLeft = error.code === 'EPIPE' || error.code === 'ECONNRESET'
+  if (hasReaderLeft) return
+  writeToStderr(`vcluster-wizard: the output cannot be written: ${error.message}\n`)
+  process.exit(writeFailureExitCode)
 }
 
-process.stdout.on('error', onOutputError)
-// There is no other place to report it.
+process.stdout.on('error', handleStdoutError)
+// An error of stderr is ignored, because there is no other place to report it.
 process.stderr.on('error', () => undefined)
 
+function writeToStderr(text: string): void {
+  process.stderr.write(`${clearLineCode}${text}`)
+}
+
 async function writeOutput(text: string | Uint8Array): Promise<void> {
-  if (isClosed) return
+  if (isStdoutClosed) return
   try {
     // For files, the stream does not notice when only a part fits on the disk.
     if (fstatSync(stdoutDescriptor).isFile()) writeFileSync(stdoutDescriptor, text)
@@ -36,18 +42,18 @@ async function writeOutput(text: string | Uint8Array): Promise<void> {
         process.stdout.write(text, (error) => (error ? reject(error) : resolve()))
       })
   } catch (error) {
-    onOutputError(error as NodeJS.ErrnoException)
+    handleStdoutError(error as NodeJS.ErrnoException)
   }
 }
 
 /**
- * Reads standard input, and stops when the output is closed. It is a generator because Node sets up the
- * stream on first use, which takes longer than reading a file.
+ * Reads standard input, and stops when the output is closed. Node sets up `process.stdin` on first use, which
+ * takes longer than reading a file. A generator touches it only if a command really reads from it.
  */
 async function* readStdin(): AsyncGenerator<Uint8Array> {
   for await (const chunk of process.stdin) {
     yield chunk as Uint8Array
-    if (isClosed) return
+    if (isStdoutClosed) return
   }
 }
 
@@ -55,10 +61,9 @@ async function* readStdin(): AsyncGenerator<Uint8Array> {
 export const standardStreams: Pick<Io, 'stdin' | 'out' | 'err' | 'progress' | 'colours'> = {
   stdin: { [Symbol.asyncIterator]: readStdin },
   out: writeOutput,
-  err: (text) => void process.stderr.write(`${clearLine}${text}`),
-  ...(process.stderr.isTTY && {
-    progress: (text: string) => void process.stderr.write(`${clearLine}${text}`),
-  }),
+  err: writeToStderr,
+  // Only a terminal shows progress, because only there can the next text erase it.
+  ...(process.stderr.isTTY && { progress: writeToStderr }),
   // Node also reads NO_COLOR, FORCE_COLOR and TERM.
   colours: process.stdout.isTTY && process.stdout.hasColors(),
 }

@@ -7,121 +7,165 @@ import {
   type UnreadReason,
 } from '../../repositories/index.ts'
 
-// Walks a folder on disk for the commands that take one. An entry's `read` is either a function that returns
-// its content, or the reason why it is not read.
+// Lists the files of a folder on disk, for the commands that take a folder. Each entry of the list has either
+// a function that reads the file later, or the reason why the entry is not read.
 
-/** A file or folder: its name for the user, and its path without links. */
-interface Location {
-  readonly name: string
-  readonly real: string
+/** A file, folder or link. */
+interface DiskItem {
+  /** The path that the user sees. It starts with the folder as they gave it. */
+  readonly displayPath: string
+  /** The absolute path, in which no parent folder is a link. */
+  readonly diskPath: string
 }
 
-interface Walk {
+interface FolderWalk {
   readonly entries: FolderEntry[]
-  /** The names of all files and folders that were found, by their real path. */
-  readonly names: Map<string, string>
-  readonly links: Location[]
+  /** All files and folders that are listed so far. */
+  readonly displayPathsByDiskPath: Map<string, string>
+  /** The symbolic links, which are followed after everything else is listed. */
+  readonly pendingLinks: DiskItem[]
 }
 
 /**
- * Lists all files in a folder and its subfolders, sorted, without those of tools such as Git. Returns null if
- * the path is not a folder. Each real file is listed once, and links to it refer to that entry. Links that
- * leave the repository are not followed.
+ * Lists all files in a folder and its subfolders, sorted, without folders such as `.git`. Returns null if the
+ * path is not a folder. Each real file is listed once, and links to it refer to that entry. Links that leave
+ * the repository are not followed.
  */
 export function walkFolder(folder: string): readonly FolderEntry[] | null {
-  const real = tryOrNull(() => (statSync(folder).isDirectory() ? realpathSync(folder) : null))
-  if (real === null) return null
-  const walk: Walk = { entries: [], names: new Map(), links: [] }
-  addFolder(walk, { name: folder, real })
-  const root = findRepositoryRoot(real)
-  // Links come last, so that a file keeps its own name. The list grows while folders are added.
-  for (const link of walk.links) addLink(walk, link, root)
+  const diskPath = tryOrNull(() => (statSync(folder).isDirectory() ? realpathSync(folder) : null))
+  if (diskPath === null) return null
+  const walk: FolderWalk = { entries: [], displayPathsByDiskPath: new Map(), pendingLinks: [] }
+  addFolder(walk, { displayPath: folder, diskPath })
+  const repositoryRoot = findRepositoryRoot(diskPath)
+  // Links come last, so that a file keeps its own name. A linked folder can add more links during this loop.
+  for (const link of walk.pendingLinks) addLink(walk, link, repositoryRoot)
   return walk.entries.toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
+}
+
+function addFolder(walk: FolderWalk, folder: DiskItem): void {
+  walk.displayPathsByDiskPath.set(folder.diskPath, folder.displayPath)
+  const children: readonly Dirent[] | null = tryOrNull(() =>
+    readdirSync(folder.diskPath, { withFileTypes: true }),
+  )
+  if (!children) {
+    addUnreadFolder(walk, folder, 'forbidden')
+    return
+  }
+  for (const child of children.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
+    if (isInIgnoredFolder(child.name)) continue
+    const item = {
+      displayPath: join(folder.displayPath, child.name),
+      diskPath: join(folder.diskPath, child.name),
+    }
+    if (child.isSymbolicLink()) walk.pendingLinks.push(item)
+    else addFileOrFolder(walk, item, { isFolder: child.isDirectory() })
+  }
+}
+
+/** Lists an item. If the same file or folder is already listed, the new entry only refers to it. */
+function addFileOrFolder(
+  walk: FolderWalk,
+  item: DiskItem,
+  { isFolder }: { readonly isFolder: boolean },
+): void {
+  const listedPath = walk.displayPathsByDiskPath.get(item.diskPath)
+  if (listedPath !== undefined) {
+    // If only the link has a supported extension, the file would never be read under its listed name.
+    const needsOwnEntry = !isFolder && isRelevantFileName(item.displayPath) && !isRelevantFileName(listedPath)
+    if (!needsOwnEntry) {
+      walk.entries.push({ name: item.displayPath, readerOrUnreadReason: 'link', symlinkTarget: listedPath })
+      return
+    }
+  }
+  if (isFolder) addFolder(walk, item)
+  else addFile(walk, item)
+}
+
+function addFile(walk: FolderWalk, { displayPath, diskPath }: DiskItem): void {
+  walk.displayPathsByDiskPath.set(diskPath, displayPath)
+  walk.entries.push({
+    name: displayPath,
+    readerOrUnreadReason: async (maxBytes) => readContent(diskPath, maxBytes),
+  })
+}
+
+function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void {
+  const targetPath = tryOrNull(() => realpathSync(link.diskPath))
+  if (targetPath === null) {
+    addUnreadFile(walk, link, 'broken-link')
+    return
+  }
+  const isFolder = tryOrNull(() => statSync(targetPath).isDirectory()) === true
+  if (!canFollowLink(walk, targetPath, repositoryRoot)) {
+    if (isFolder) addUnreadFolder(walk, link, 'outside')
+    else addUnreadFile(walk, link, 'outside')
+    return
+  }
+  // A link to a folder above would add the whole repository to the folder that was asked for. It gets the
+  // general reason for whatever is not an ordinary file.
+  const leadsToUnlistedParent =
+    isFolder && containsPath(targetPath, link.diskPath) && !walk.displayPathsByDiskPath.has(targetPath)
+  if (leadsToUnlistedParent) addUnreadFolder(walk, link, 'other-kind')
+  else addFileOrFolder(walk, { displayPath: link.displayPath, diskPath: targetPath }, { isFolder })
+}
+
+/** A link into an ignored folder, such as `.git`, is followed only if its target is already listed. */
+function canFollowLink(walk: FolderWalk, targetPath: string, repositoryRoot: string): boolean {
+  if (!containsPath(repositoryRoot, targetPath)) return false
+  if (walk.displayPathsByDiskPath.has(targetPath)) return true
+  return !isInIgnoredFolder(relative(repositoryRoot, targetPath))
+}
+
+/** The entry states the reason directly, so that it is passed on whatever the folder is called. */
+function addUnreadFolder(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
+  walk.entries.push({ name: displayPath, readerOrUnreadReason: reason })
+}
+
+/** The entry gives the reason only when it is read, so that files of no interest are not reported. */
+function addUnreadFile(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
+  walk.entries.push({ name: displayPath, readerOrUnreadReason: async () => reason })
+}
+
+function readContent(filePath: string, maxBytes: number): Uint8Array | UnreadReason {
+  try {
+    const stats = statSync(filePath)
+    // Reading a pipe or a device may never end.
+    if (!stats.isFile()) return 'other-kind'
+    return stats.size > maxBytes ? 'too-large' : readFileSync(filePath)
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    const lacksPermission = code === 'EACCES' || code === 'EPERM'
+    return lacksPermission ? 'forbidden' : 'damaged'
+  }
+}
+
+/** Finds the nearest folder with `.git`. Without one, returns the folder itself. */
+function findRepositoryRoot(folder: string): string {
+  let ancestor = folder
+  while (!existsSync(join(ancestor, '.git'))) {
+    const isFileSystemRoot = dirname(ancestor) === ancestor
+    if (isFileSystemRoot) return folder
+    ancestor = dirname(ancestor)
+  }
+  return ancestor
+}
+
+function containsPath(folder: string, filePath: string): boolean {
+  const relativePath = relative(folder, filePath)
+  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath)
 }
 
 /**
  * Replaces the separator with the lowest character, so that the files of a folder stay together when sorted.
  */
-const getSortKey = ({ name }: FolderEntry): string => name.replaceAll(sep, '\0')
+function getSortKey({ name }: FolderEntry): string {
+  return name.replaceAll(sep, '\0')
+}
 
 function tryOrNull<T>(run: () => T): T | null {
   try {
     return run()
   } catch {
     return null
-  }
-}
-
-function isInside(folder: string, path: string): boolean {
-  const relativePath = relative(folder, path)
-  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath)
-}
-
-/** Finds the nearest folder with `.git`. Without one, returns the folder itself. */
-function findRepositoryRoot(folder: string): string {
-  for (let path = folder; ; path = dirname(path)) {
-    if (existsSync(join(path, '.git'))) return path
-    if (dirname(path) === path) return folder
-  }
-}
-
-function addFolder(walk: Walk, folder: Location): void {
-  walk.names.set(folder.real, folder.name)
-  const children: readonly Dirent[] | null = tryOrNull(() =>
-    readdirSync(folder.real, { withFileTypes: true }),
-  )
-  if (!children) walk.entries.push({ name: folder.name, readerOrUnreadReason: 'forbidden' })
-  for (const child of children?.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? []) {
-    const location = { name: join(folder.name, child.name), real: join(folder.real, child.name) }
-    if (isInIgnoredFolder(child.name)) continue
-    if (child.isSymbolicLink()) walk.links.push(location)
-    else addEntry(walk, location, child.isDirectory())
-  }
-}
-
-function addEntry(walk: Walk, { name, real }: Location, isFolder: boolean): void {
-  // `target` is the name under which the same file or folder is already listed, if it is.
-  const target = walk.names.get(real)
-  // A link whose name has a supported extension counts as a file of its own if its target's name has none.
-  if (target !== undefined && (isFolder || isRelevantFileName(target) || !isRelevantFileName(name)))
-    walk.entries.push({ name, readerOrUnreadReason: 'link', symlinkTarget: target })
-  else if (isFolder) addFolder(walk, { name, real })
-  else {
-    walk.names.set(real, name)
-    walk.entries.push({ name, readerOrUnreadReason: async (limit) => readContent(real, limit) })
-  }
-}
-
-function addLink(walk: Walk, { name, real: link }: Location, root: string): void {
-  const real = tryOrNull(() => realpathSync(link))
-  const isFolder = real !== null && tryOrNull(() => statSync(real).isDirectory()) === true
-  // Links into the folder of a tool, such as `.git`, are followed only if their target is already listed.
-  const isFollowed =
-    real !== null &&
-    isInside(root, real) &&
-    (walk.names.has(real) || !isInIgnoredFolder(relative(root, real)))
-  if (!isFollowed) {
-    if (isFolder) walk.entries.push({ name, readerOrUnreadReason: 'outside' })
-    else
-      walk.entries.push({
-        name,
-        readerOrUnreadReason: async () => (real === null ? 'broken-link' : 'outside'),
-      })
-    return
-  }
-  // A link to a folder above would add the whole repository to the folder that was asked for.
-  const leadsToUnlistedParent = isFolder && isInside(real, link) && !walk.names.has(real)
-  if (leadsToUnlistedParent) walk.entries.push({ name, readerOrUnreadReason: 'other-kind' })
-  else addEntry(walk, { name, real }, isFolder)
-}
-
-function readContent(path: string, limit: number): Uint8Array | UnreadReason {
-  try {
-    const stats = statSync(path)
-    // Reading a pipe or a device may never end.
-    if (!stats.isFile()) return 'other-kind'
-    return stats.size > limit ? 'too-large' : readFileSync(path)
-  } catch (error) {
-    return /^(?:EACCES|EPERM)$/.test((error as NodeJS.ErrnoException).code ?? '') ? 'forbidden' : 'damaged'
   }
 }

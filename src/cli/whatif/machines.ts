@@ -9,45 +9,72 @@ import type * as Api from '../api.d.ts'
 import { UsageError } from '../usage-error.ts'
 import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
 
-/**
- * The JSON output of `whatif` for machines. `outlives` says whether the API survives the failure of any one
- * node or zone, and `off` describes the failure that the user asked for.
- */
+// Builds the result of `whatif` for Standalone and Docker, which run on machines instead of in pods. It is
+// printed as JSON, so its field names are published and cannot change.
+
+/** The result that the library declares for `whatif`, plus the machines. */
 export interface MachinesReport extends Omit<Api.Outlook, 'ok'> {
-  /** Standalone or Docker. */
+  /** The deployment mode: Standalone or Docker. */
   readonly way: MachinePlan['deploymentMode']
   readonly machines: MachinePlan['machines']
 }
 
 /**
- * Builds the report of `whatif` for Standalone and Docker, which have machines instead of pods. The options
- * name the machines that fail. @throws UsageError
+ * Simulates the usual failures, and the failure of the machines that the options name.
+ * @throws UsageError
  */
-export function buildMachinesReport(machines: MachinePlan, options: NodeFailureOptions): MachinesReport {
-  const failure = readNodeFailure(
-    machines.machines.map(({ name }) => ({ name, zone: null })),
-    options,
-  )
-  if (failure && 'drain' in failure)
-    throw new UsageError('--drain is about a host cluster, and these values need none: use --node-off')
-  const listAnswers = (off: readonly string[]): Api.Answers =>
-    Object.fromEntries(describeMachineFailure(machines, off).map(({ title, text }) => [title, text]))
-  const verdict = summariseMachineResilience(machines)
+export function buildMachinesReport(plan: MachinePlan, options: NodeFailureOptions): MachinesReport {
+  const failedMachineNames = readFailedMachineNames(plan, options)
+  const resilience = summariseMachineResilience(plan)
+  // The summary is positive only if the API survives the failure of any one machine.
+  const survivesAnyMachine = resilience.tone === 'ok'
+  // `no` means "not assured". That always holds for zones, because the zones of machines are not known.
+  const apiSurvival = { node: survivesAnyMachine ? 'always' : 'no', zone: 'no' } as const
+  const requestedFailure = failedMachineNames ? reportRequestedFailure(plan, failedMachineNames) : null
   return {
-    way: machines.deploymentMode,
-    verdict: verdict.text,
-    // The zones of machines are not known.
-    outlives: { node: verdict.tone === 'ok' ? 'always' : 'no', zone: 'no' },
+    way: plan.deploymentMode,
+    verdict: resilience.text,
+    outlives: apiSurvival,
     pods: [],
-    machines: machines.machines,
-    off: failure && {
-      ...failure,
-      answers: listAnswers(failure.nodes),
-      toDo: listMachineRecoverySteps(machines, failure.nodes),
-    },
-    failures: listMachineFailures(machines).map(({ title, off }) => ({
-      what: title,
-      answers: listAnswers(off),
-    })),
+    machines: plan.machines,
+    off: requestedFailure,
+    failures: reportUsualFailures(plan),
   }
+}
+
+/** Returns null if the options name no machine. */
+function readFailedMachineNames(plan: MachinePlan, options: NodeFailureOptions): readonly string[] | null {
+  const machinesAsNodes = plan.machines.map(({ name }) => ({ name, zone: null }))
+  const failure = readNodeFailure(machinesAsNodes, options)
+  if (!failure) return null
+  if ('drain' in failure)
+    throw new UsageError('--drain is about a host cluster, and these values need none: use --node-off')
+  return failure.nodes
+}
+
+function reportRequestedFailure(
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
+): MachinesReport['off'] {
+  return {
+    nodes: failedMachineNames,
+    answers: describeEffectsByTitle(plan, failedMachineNames),
+    toDo: listMachineRecoverySteps(plan, failedMachineNames),
+  }
+}
+
+function reportUsualFailures(plan: MachinePlan): MachinesReport['failures'] {
+  return listMachineFailures(plan).map(({ title, off: failedMachineNames }) => ({
+    what: title,
+    answers: describeEffectsByTitle(plan, failedMachineNames),
+  }))
+}
+
+/**
+ * Returns a sentence for each thing that a failure can affect, such as the API, under the title of that
+ * thing.
+ */
+function describeEffectsByTitle(plan: MachinePlan, failedMachineNames: readonly string[]): Api.Answers {
+  const effects = describeMachineFailure(plan, failedMachineNames)
+  return Object.fromEntries(effects.map(({ title, text }) => [title, text]))
 }

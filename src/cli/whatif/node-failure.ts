@@ -21,53 +21,77 @@ export const nodeFailureOptions = {
 
 export type NodeFailureOptions = OptionValues<typeof nodeFailureOptions>
 
+/** The names of the nodes that fail, or the name of the one node that is drained. It is printed as JSON. */
 export type NodeFailure = { readonly nodes: readonly string[] } | { readonly drain: string }
 
-/**
- * Returns the nodes that the options fail or drain, or null if they name none. @throws UsageError for an
- * unknown node or zone
- */
-export function readNodeFailure(
-  nodes: readonly SchedulableNode[],
-  options: NodeFailureOptions,
-): NodeFailure | null {
-  const selections = [
-    ...(options.drain === undefined ? [] : [selectNodes(nodes, '--drain', options.drain)]),
-    ...(options.nodeOff ?? []).map((name) => selectNodes(nodes, '--node-off', name)),
-    ...(options.zoneOff ?? []).map((name) => ({
-      option: `--zone-off ${name}`,
-      matches: nodes.filter(({ zone }) => zone?.toLowerCase() === name.toLowerCase()),
-    })),
-  ]
-  const unknown = selections.find(({ matches }) => matches.length === 0)
-  if (unknown)
-    throw new UsageError(`${unknown.option} does not exist; the nodes are ${formatNodeList(nodes)}`)
-  const names = [...new Set(selections.flatMap(({ matches }) => matches.map((node) => node.name)))]
-  const [firstName] = names
-  if (firstName === undefined) return null
-  if (options.drain === undefined) return { nodes: names }
-  if (selections.length > 1) throw new UsageError('--drain cannot be combined with --node-off and --zone-off')
-  return { drain: firstName }
-}
-
-/**
- * Finds the node that an option names. Simulated nodes are called `1`, `2` and so on, for which `node-1` is
- * accepted as well.
- */
-function selectNodes(nodes: readonly SchedulableNode[], option: string, name: string) {
-  const number = name.replace(/^node-?/i, '')
-  const exact = nodes.filter((node) => node.name === name)
-  return {
-    option: `${option} ${name}`,
-    matches: exact.length > 0 ? exact : nodes.filter((node) => node.name === number),
-  }
+/** The nodes that one option selects. */
+interface NodeSelection {
+  /** The option with its value, such as `--zone-off a`. */
+  readonly optionText: string
+  readonly nodes: readonly SchedulableNode[]
 }
 
 const maxListedNodes = 6
 
-const formatNodeList = (nodes: readonly SchedulableNode[]): string => {
-  const firstNodes = nodes
+/** Matches the start of `node-1` and `Node1`. */
+const nodePrefixPattern = /^node-?/i
+
+/**
+ * Returns the nodes that the options fail or drain, or null if they name none.
+ * @throws UsageError for an unknown node or zone
+ */
+export function readNodeFailure(
+  allNodes: readonly SchedulableNode[],
+  options: NodeFailureOptions,
+): NodeFailure | null {
+  const selections = listSelections(allNodes, options)
+  const emptySelection = selections.find(({ nodes }) => nodes.length === 0)
+  if (emptySelection)
+    throw new UsageError(
+      `${emptySelection.optionText} does not exist; the nodes are ${formatNodeList(allNodes)}`,
+    )
+
+  const selectedNodes = selections.flatMap(({ nodes }) => nodes)
+  const nodeNames = [...new Set(selectedNodes.map(({ name }) => name))]
+  const [firstNodeName] = nodeNames
+  if (firstNodeName === undefined) return null
+  if (options.drain === undefined) return { nodes: nodeNames }
+  if (selections.length > 1) throw new UsageError('--drain cannot be combined with --node-off and --zone-off')
+  return { drain: firstNodeName }
+}
+
+function listSelections(
+  allNodes: readonly SchedulableNode[],
+  { drain, nodeOff = [], zoneOff = [] }: NodeFailureOptions,
+): readonly NodeSelection[] {
+  const selections: NodeSelection[] = []
+  if (drain !== undefined) {
+    selections.push({ optionText: `--drain ${drain}`, nodes: findNodesByName(allNodes, drain) })
+  }
+  for (const nodeName of nodeOff) {
+    selections.push({ optionText: `--node-off ${nodeName}`, nodes: findNodesByName(allNodes, nodeName) })
+  }
+  for (const zoneName of zoneOff) {
+    const nodes = allNodes.filter(({ zone }) => zone?.toLowerCase() === zoneName.toLowerCase())
+    selections.push({ optionText: `--zone-off ${zoneName}`, nodes })
+  }
+  return selections
+}
+
+/** Simulated nodes are called `1`, `2` and so on, for which `node-1` is accepted as well. */
+function findNodesByName(allNodes: readonly SchedulableNode[], name: string): readonly SchedulableNode[] {
+  const exactMatches = allNodes.filter((node) => node.name === name)
+  if (exactMatches.length > 0) return exactMatches
+  const nameWithoutPrefix = name.replace(nodePrefixPattern, '')
+  return allNodes.filter((node) => node.name === nameWithoutPrefix)
+}
+
+/** Lists the first nodes with their zones. A longer list ends in "to" and the name of the last node. */
+function formatNodeList(nodes: readonly SchedulableNode[]): string {
+  const firstNodesText = nodes
     .slice(0, maxListedNodes)
     .map(({ name, zone }) => (zone === null ? name : `${name} (zone ${zone})`))
-  return `${firstNodes.join(', ')}${nodes.length > firstNodes.length ? ` to ${nodes.at(-1)?.name}` : ''}`
+    .join(', ')
+  if (nodes.length <= maxListedNodes) return firstNodesText
+  return `${firstNodesText} to ${nodes.at(-1)?.name}`
 }

@@ -10,6 +10,7 @@ import {
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { nodeFailureOptions } from './node-failure.ts'
 
+/** The command-line options of `whatif`, which simulates failures of pods, nodes and zones. */
 export const whatifOptions = {
   ...defineConfigurationOptions(defaultConfig.release),
   cluster: clusterOption,
@@ -24,5 +25,12 @@ export const whatifOptions = {
   batch: batchOption,
 } as const satisfies OptionTable
 
-/** The options that change the answer. Files may also be texts. */
-export type WhatifInput = OptionsWithInlineFiles<OptionValues<typeof whatifOptions>, 'file' | 'cluster'>
+/** The options that name files: the values files, and the files with facts about the host cluster. */
+type FileOptionName = 'file' | 'cluster'
+
+/**
+ * The input of the simulation, which the command line, the library and the MCP server share. It lacks the
+ * options that only the terminal needs, such as `--output`. In place of a file's path, a caller may pass its
+ * content.
+ */
+export type WhatifInput = OptionsWithInlineFiles<OptionValues<typeof whatifOptions>, FileOptionName>

@@ -1,5 +1,4 @@
 import {
-  type FailureAnswer,
   describeFailureEffects,
   findCrowdedDomain,
   type Failure,
@@ -18,98 +17,136 @@ import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
 import type { Release } from '../../core/config.ts'
 
-// The result of `whatif` for a virtual cluster on a host cluster. It is printed as JSON, so its field names
-// are published. `outlives` says whether the API survives the failure of any one node or zone.
+// Builds the result of `whatif` for a virtual cluster whose pods run on a host cluster. It is printed as
+// JSON, so its field names are published and cannot change.
 
-interface Steps {
-  /** What the user has to do: texts, some with a command. */
-  readonly toDo: ReturnType<typeof listRecoverySteps>
-}
+/** The result of `whatif` that the library declares. The command line prints more fields. */
+type LibraryReport = Omit<Api.Outlook, 'ok'>
 /** A pod with its node and zone. */
-type PodPlacement = Api.Outlook['pods'][number]
-/** The effects of a failure for programs, as in an answer of `whatif --batch`. */
-type Outcome = ReturnType<typeof predictFailureOutcome>
-type Outlives = Api.Outlook['outlives']
-/** The effects of a failure for people: a sentence under each title. */
-type Answers = Api.Answers
+type PodPlacement = LibraryReport['pods'][number]
+/** Whether the API survives the failure of any one node, and of any one zone. */
+type ApiSurvival = LibraryReport['outlives']
+/** The effects of a failure for people: a text for each affected thing, such as the API, under its title. */
+type EffectsByTitle = Api.Answers
+/** The effects of a failure for programs, in the format of `whatif --batch`. */
+type FailureOutcome = ReturnType<typeof predictFailureOutcome>
+/** What the user has to do: texts, some with a command. */
+type RecoverySteps = ReturnType<typeof listRecoverySteps>
 
-export interface PodsReport extends Omit<Api.Outlook, 'ok'> {
-  /** The failed or drained nodes, with the effects and what to do; null if nothing fails. */
-  readonly off:
-    | ({
-        readonly nodes: readonly string[]
-        readonly answers: Answers
-        readonly event: Failure
-        readonly outcome: Outcome
-      } & Steps)
-    | null
-  /** After all nodes have been drained in turn: where the pods are then, and what the API survives. */
-  readonly upgrade: {
-    readonly pods: readonly PodPlacement[]
-    readonly outlives: Outlives
-    readonly answers: Answers
-    /** Evictions that a disruption budget rejects, so that a drain hangs. */
-    readonly refused: Outcome['refused']
-    /** Pods to delete afterwards, so that they start on another node or in another zone. */
-    readonly evict: readonly string[]
-  } & Steps
-  readonly failures: readonly {
-    readonly what: string
-    readonly answers: Answers
-    readonly event: Failure
-    readonly outcome: Outcome
-  }[]
+export interface PodsReport extends LibraryReport {
+  /** This is null if the options fail or drain no node. */
+  readonly off: RequestedFailureReport | null
+  readonly upgrade: NodeUpgradeReport
+  readonly failures: readonly UsualFailureReport[]
 }
 
-const indexAnswers = (answers: readonly FailureAnswer[], form: 'text' | 'short'): Answers =>
-  Object.fromEntries(answers.map((answer) => [answer.title, answer[form]]))
+interface RequestedFailureReport {
+  /** The nodes that fail or are drained. */
+  readonly nodes: readonly string[]
+  readonly answers: EffectsByTitle
+  readonly toDo: RecoverySteps
+  readonly event: Failure
+  readonly outcome: FailureOutcome
+}
 
-const listPlacements = (pods: readonly Pod[]): readonly PodPlacement[] =>
-  pods.map(({ name: pod, node }) => ({ pod, node: node?.name ?? null, zone: node?.zone ?? null }))
+/** The state after all nodes have been drained in turn, as for an upgrade of the host cluster. */
+interface NodeUpgradeReport {
+  readonly pods: readonly PodPlacement[]
+  readonly outlives: ApiSurvival
+  /** Evictions that a disruption budget rejects, so that a drain hangs. */
+  readonly refused: FailureOutcome['refused']
+  /** Pods to delete afterwards, so that they start on another node or in another zone. */
+  readonly evict: readonly string[]
+  readonly answers: EffectsByTitle
+  readonly toDo: RecoverySteps
+}
+
+interface UsualFailureReport {
+  /** The title of the failure. */
+  readonly what: string
+  readonly answers: EffectsByTitle
+  readonly event: Failure
+  readonly outcome: FailureOutcome
+}
 
 /**
- * Places the pods on the nodes, and simulates the usual failures, an upgrade of all nodes, and the failure
- * that the user asked for (`off`).
+ * Places the pods on the nodes. Then simulates the failure that the user asked for, an upgrade of all nodes,
+ * and the usual failures.
  */
 export function buildPodsReport(
   installation: PlannedInstallation,
-  rows: readonly FailureRow[],
-  off: NodeFailure | null,
+  usualFailures: readonly FailureRow[],
+  requestedFailure: NodeFailure | null,
   release: Partial<Release>,
 ): PodsReport {
-  const { nodes, workloads } = installation
-  const pods = placePods(nodes, workloads)
-  const upgraded = drainAllNodes(nodes, pods)
-  const checkSurvival = (placed: readonly Pod[]): Outlives => ({
-    node: judgeApiSurvival('node', installation, placed),
-    zone: judgeApiSurvival('zone', installation, placed),
-  })
-  const describeEffects = (failure: Failure) => ({
-    answers: indexAnswers(describeFailureEffects(installation, failure), 'text'),
-    toDo: listRecoverySteps(installation, failure, release),
-  })
+  const pods = placePods(installation.nodes, installation.workloads)
   return {
     verdict: summariseResilience(installation),
-    outlives: checkSurvival(pods),
+    outlives: judgePlacement(installation, pods),
     pods: listPlacements(pods),
-    off: off && {
-      nodes: listFailedNodes(off),
-      ...describeEffects(off),
-      event: off,
-      outcome: predictFailureOutcome(installation, off),
-    },
-    upgrade: {
-      pods: listPlacements(upgraded.pods),
-      outlives: checkSurvival(upgraded.pods),
-      refused: upgraded.blockedEvictions,
-      evict: findCrowdedDomain(installation, upgraded.pods)?.podsToEvict ?? [],
-      ...describeEffects({ upgrade: true }),
-    },
-    failures: rows.map(({ title, answers, failure }) => ({
-      what: title,
-      answers: indexAnswers(answers, 'short'),
-      event: failure,
-      outcome: predictFailureOutcome(installation, failure),
-    })),
+    off: requestedFailure ? reportRequestedFailure(installation, requestedFailure, release) : null,
+    upgrade: reportNodeUpgrade(installation, pods, release),
+    failures: usualFailures.map((usualFailure) => reportUsualFailure(installation, usualFailure)),
   }
+}
+
+function reportRequestedFailure(
+  installation: PlannedInstallation,
+  failure: NodeFailure,
+  release: Partial<Release>,
+): RequestedFailureReport {
+  return {
+    nodes: listFailedNodes(failure),
+    answers: describeEffectsByTitle(installation, failure),
+    toDo: listRecoverySteps(installation, failure, release),
+    event: failure,
+    outcome: predictFailureOutcome(installation, failure),
+  }
+}
+
+function reportNodeUpgrade(
+  installation: PlannedInstallation,
+  pods: readonly Pod[],
+  release: Partial<Release>,
+): NodeUpgradeReport {
+  const upgradeFailure: Failure = { upgrade: true }
+  const { pods: podsAfterDrains, blockedEvictions } = drainAllNodes(installation.nodes, pods)
+  const crowdedNodeOrZone = findCrowdedDomain(installation, podsAfterDrains)
+  return {
+    pods: listPlacements(podsAfterDrains),
+    outlives: judgePlacement(installation, podsAfterDrains),
+    refused: blockedEvictions,
+    evict: crowdedNodeOrZone?.podsToEvict ?? [],
+    answers: describeEffectsByTitle(installation, upgradeFailure),
+    toDo: listRecoverySteps(installation, upgradeFailure, release),
+  }
+}
+
+/** The effects of a usual failure are given in their short form. */
+function reportUsualFailure(
+  installation: PlannedInstallation,
+  { title, answers: effects, failure }: FailureRow,
+): UsualFailureReport {
+  return {
+    what: title,
+    answers: Object.fromEntries(effects.map((effect) => [effect.title, effect.short])),
+    event: failure,
+    outcome: predictFailureOutcome(installation, failure),
+  }
+}
+
+function describeEffectsByTitle(installation: PlannedInstallation, failure: Failure): EffectsByTitle {
+  const effects = describeFailureEffects(installation, failure)
+  return Object.fromEntries(effects.map((effect) => [effect.title, effect.text]))
+}
+
+function judgePlacement(installation: PlannedInstallation, pods: readonly Pod[]): ApiSurvival {
+  return {
+    node: judgeApiSurvival('node', installation, pods),
+    zone: judgeApiSurvival('zone', installation, pods),
+  }
+}
+
+function listPlacements(pods: readonly Pod[]): readonly PodPlacement[] {
+  return pods.map(({ name, node }) => ({ pod: name, node: node?.name ?? null, zone: node?.zone ?? null }))
 }

@@ -7,85 +7,126 @@ import type { MachinesReport } from './machines.ts'
 import type { PodsReport } from './pods.ts'
 import type { RunningReport } from './running.ts'
 
-// In each report, `off` is the failure that the user asked for, and `answers` are its effects: a sentence
-// under each title.
+// Formats the result of `whatif` as text. There are three kinds of report: for pods on a host cluster, for
+// the machines of Standalone and Docker, and for the virtual clusters that already run on a host cluster.
 
-/**
- * Formats the result of `whatif` as text, which ends with a newline. There are three kinds of result: for
- * pods, for machines, and for the virtual clusters that host facts list.
- */
+/** A text for each thing that a failure affects, such as the API, under the title of that thing. */
+type EffectsByTitle = Api.Answers
+type RecoverySteps = PodsReport['upgrade']['toDo'] | NonNullable<MachinesReport['off']>['toDo']
+
+/** The result ends with a newline. */
 export function formatWhatif(outcome: WhatifOutcome): string {
-  if (outcome.kind === 'machines')
-    return toLogSafeText(formatMachinesReport(outcome.report, outcome.machines))
-  return toLogSafeText(
-    outcome.kind === 'pods'
-      ? formatPodsReport(outcome.report, outcome.rows)
-      : formatRunningReport(outcome.report),
-  )
+  switch (outcome.kind) {
+    case 'pods':
+      return toLogSafeText(formatPodsReport(outcome.report, outcome.rows))
+    case 'machines':
+      return toLogSafeText(formatMachinesReport(outcome.report, outcome.machines))
+    case 'running':
+      return toLogSafeText(formatRunningClustersReport(outcome.report))
+  }
 }
 
-const formatNodeNames = (names: readonly string[]): string =>
-  `${names.length > 1 ? 'nodes' : 'node'} ${names.join(', ')}`
+function formatPodsReport(report: PodsReport, usualFailures: readonly FailureRow[]): string {
+  const { verdict, pods, off: requestedFailure, upgrade } = report
+  const placementRows = pods.map((placement) => [`  ${placement.pod}`, describePodNode(placement)])
+  const paragraphs = [`${verdict}.\n`, `Likely placement of the pods:\n${formatColumns(placementRows)}`]
+  if (requestedFailure) paragraphs.push(...formatRequestedNodeFailure(requestedFailure))
+  if (upgrade.toDo.length > 0) {
+    paragraphs.push(`When all nodes are upgraded in turn:\n${formatRecoverySteps(upgrade.toDo)}`)
+  }
+  paragraphs.push('What fails, and what happens then:\n', ...usualFailures.map(formatUsualFailure))
+  return paragraphs.join('\n')
+}
 
-const formatAnswers = (answers: Api.Answers): string =>
-  formatColumns(Object.entries(answers).map(([title, text]) => [`  ${title}`, text]))
+function describePodNode({ node, zone }: PodsReport['pods'][number]): string {
+  if (node === null) return 'cannot be scheduled'
+  return zone === null ? `node ${node}` : `node ${node}, zone ${zone}`
+}
 
-const formatSteps = ({ toDo }: Pick<NonNullable<Api.Outlook['off']>, 'toDo'>): string =>
-  toDo
-    .map(({ text, command }) => `  - ${toPrintableLine(text)}\n${command ? `    ${command}\n` : ''}`)
-    .join('')
+/** Returns one paragraph with the effects, and one with the steps to recover. */
+function formatRequestedNodeFailure(failure: NonNullable<PodsReport['off']>): readonly string[] {
+  const { nodes, event, answers: effects, toDo: steps } = failure
+  const nodeState = 'drain' in event ? 'drained' : 'off'
+  const stepsText =
+    steps.length > 0 ? formatRecoverySteps(steps) : '  Nothing: everything recovers automatically.\n'
+  return [
+    `With ${formatNodeNames(nodes)} ${nodeState}:\n${formatEffects(effects)}`,
+    `What to do:\n${stepsText}`,
+  ]
+}
 
-const formatFailureTable = (failures: Api.Outlook['failures']): string =>
-  formatColumns([
-    ['What fails', ...Object.keys(failures[0]?.answers ?? {})],
-    ...failures.map(({ what, answers }) => [what, ...Object.values(answers)]),
-  ])
+/** Each failure gets a paragraph, because its four effects do not fit side by side in a terminal. */
+function formatUsualFailure({ title, answers: effects }: FailureRow): string {
+  const effectRows = effects.map(({ title: effectTitle, cell: briefText }) => [`  ${effectTitle}`, briefText])
+  return `${toPrintableLine(title)}:\n${formatColumns(effectRows)}`
+}
 
-/** One block for each failure, because four sentences do not fit side by side in a terminal. */
-const formatFailure = ({ title, answers }: FailureRow): string =>
-  `${toPrintableLine(title)}:\n${formatColumns(answers.map((answer) => [`  ${answer.title}`, answer.cell]))}`
-
-function formatPodsReport({ verdict, pods, off, upgrade }: PodsReport, rows: readonly FailureRow[]): string {
-  const places = pods.map(({ pod, node, zone }) => [
-    `  ${pod}`,
-    node === null ? 'cannot be scheduled' : `node ${node}${zone === null ? '' : `, zone ${zone}`}`,
-  ])
-  const blocks = [`${verdict}.\n`, `Likely placement of the pods:\n${formatColumns(places)}`]
-  if (off)
-    blocks.push(
-      `With ${formatNodeNames(off.nodes)} ${'drain' in off.event ? 'drained' : 'off'}:\n${formatAnswers(off.answers)}`,
-      `What to do:\n${formatSteps(off) || '  Nothing: everything recovers automatically.\n'}`,
+function formatMachinesReport(report: MachinesReport, plan: MachinePlan): string {
+  const { verdict, off: requestedFailure, failures: usualFailures } = report
+  const paragraphs = [`${verdict}.\n`, formatMachineList(plan)]
+  if (requestedFailure) {
+    const { nodes: machineNames, answers: effects, toDo: steps } = requestedFailure
+    paragraphs.push(
+      `With ${toPrintableLine(machineNames.join(', '))} off:\n${formatEffects(effects)}`,
+      `What to do:\n${formatRecoverySteps(steps)}`,
     )
-  const steps = formatSteps(upgrade)
-  if (steps) blocks.push(`When all nodes are upgraded in turn:\n${steps}`)
-  return [...blocks, 'What fails, and what happens then:\n', ...rows.map(formatFailure)].join('\n')
+  }
+  paragraphs.push(formatFailureTable(usualFailures), 'These answers are inferred, not measured.\n')
+  return paragraphs.join('\n')
 }
 
-const formatRoles = ({ isControlPlane, runsWorkloads }: Machine): string =>
-  [...(isControlPlane ? ['control plane'] : []), ...(runsWorkloads ? ['workloads'] : [])].join(', ')
-
-function formatMachinesReport({ verdict, off, failures }: MachinesReport, machines: MachinePlan): string {
+function formatMachineList(plan: MachinePlan): string {
   const title =
-    machines.deploymentMode === 'docker' ? 'Containers of the Docker driver' : 'Machines of Standalone'
-  const assumed = machines.isCountAssumed ? ' (assumed: set their number with --nodes)' : ''
-  const places = machines.machines.map((machine) => [
-    `  ${toPrintableLine(formatMachineTitle(machines, machine))}`,
+    plan.deploymentMode === 'docker' ? 'Containers of the Docker driver' : 'Machines of Standalone'
+  const countRemark = plan.isCountAssumed ? ' (assumed: set their number with --nodes)' : ''
+  const machineRows = plan.machines.map((machine) => [
+    `  ${toPrintableLine(formatMachineTitle(plan, machine))}`,
     formatRoles(machine),
   ])
-  const blocks = [`${verdict}.\n`, `${title}${assumed}:\n${formatColumns(places)}`]
-  if (off)
-    blocks.push(
-      `With ${toPrintableLine(off.nodes.join(', '))} off:\n${formatAnswers(off.answers)}`,
-      `What to do:\n${formatSteps(off)}`,
-    )
-  return [...blocks, formatFailureTable(failures), 'These answers are inferred, not measured.\n'].join('\n')
+  return `${title}${countRemark}:\n${formatColumns(machineRows)}`
 }
 
-function formatRunningReport({ off, isDrain, down: unreadyNodes, virtualClusters }: RunningReport): string {
-  const nodes = formatNodeNames(off)
-  const eventTitle = isDrain ? `During the drain of ${nodes}` : `With ${nodes} off`
-  const title = off.length === 0 ? 'Now' : eventTitle
-  const unreadyNote = unreadyNodes.length === 0 ? '' : ` (no longer ready: ${unreadyNodes.join(', ')})`
-  const rows = virtualClusters.map(({ namespace, name, text }) => [`  ${namespace}/${name}`, text])
-  return `${title}${unreadyNote}:\n${formatColumns(rows)}`
+function formatRoles({ isControlPlane, runsWorkloads }: Machine): string {
+  const roles: string[] = []
+  if (isControlPlane) roles.push('control plane')
+  if (runsWorkloads) roles.push('workloads')
+  return roles.join(', ')
+}
+
+/** The table has a row for each failure, and a column for each effect. */
+function formatFailureTable(failures: MachinesReport['failures']): string {
+  const effectTitles = Object.keys(failures[0]?.answers ?? {})
+  const failureRows = failures.map(({ what: title, answers: effects }) => [title, ...Object.values(effects)])
+  return formatColumns([['What fails', ...effectTitles], ...failureRows])
+}
+
+function formatRunningClustersReport(report: RunningReport): string {
+  const { down: unreadyNodes, virtualClusters } = report
+  const unreadyRemark = unreadyNodes.length === 0 ? '' : ` (no longer ready: ${unreadyNodes.join(', ')})`
+  const clusterRows = virtualClusters.map(({ namespace, name, text }) => [`  ${namespace}/${name}`, text])
+  return `${describeSituation(report)}${unreadyRemark}:\n${formatColumns(clusterRows)}`
+}
+
+function describeSituation({ off: requestedNodes, isDrain }: RunningReport): string {
+  if (requestedNodes.length === 0) return 'Now'
+  const nodesText = formatNodeNames(requestedNodes)
+  return isDrain ? `During the drain of ${nodesText}` : `With ${nodesText} off`
+}
+
+function formatNodeNames(names: readonly string[]): string {
+  const noun = names.length > 1 ? 'nodes' : 'node'
+  return `${noun} ${names.join(', ')}`
+}
+
+function formatEffects(effects: EffectsByTitle): string {
+  return formatColumns(Object.entries(effects).map(([title, text]) => [`  ${title}`, text]))
+}
+
+function formatRecoverySteps(steps: RecoverySteps): string {
+  let stepsText = ''
+  for (const { text, command } of steps) {
+    stepsText += `  - ${toPrintableLine(text)}\n`
+    if (command) stepsText += `    ${command}\n`
+  }
+  return stepsText
 }

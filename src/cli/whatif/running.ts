@@ -1,35 +1,42 @@
-import { listFailedNodes } from '../../core/cluster/failures/index.ts'
-import { type HostFacts, predictRunningOutcomes } from '../../core/cluster/host/index.ts'
+import { listFailedNodes, type SchedulableNode } from '../../core/cluster/failures/index.ts'
+import { type HostFacts, predictRunningOutcomes, type RunningOutcome } from '../../core/cluster/host/index.ts'
 import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
 
 // `whatif --cluster` without values: what a failure does to the virtual clusters that really run on a host
 // cluster.
 
+/** The report is printed as JSON, so its field names cannot change. */
 export interface RunningReport {
-  /** The nodes that fail or are drained. */
+  /** The nodes that the options fail or drain. */
   readonly off: readonly string[]
   readonly isDrain: boolean
-  /** Other nodes that are already not ready. */
+  /** The other nodes that are not ready, according to the host facts. */
   readonly down: readonly string[]
-  /** Each virtual cluster with what remains of it. */
-  readonly virtualClusters: NonNullable<ReturnType<typeof predictRunningOutcomes>>
+  /** Whether each virtual cluster would still work, fully or in part. */
+  readonly virtualClusters: readonly RunningOutcome[]
 }
 
-/** Reports what remains of each running virtual cluster while the chosen nodes are off. @throws UsageError */
+/**
+ * Predicts the state of each running virtual cluster without the nodes that the options name.
+ * @throws UsageError
+ */
 export function buildRunningReport(facts: HostFacts, options: NodeFailureOptions): RunningReport {
   const failure = readNodeFailure(listKnownNodes(facts), options)
-  const names = failure ? listFailedNodes(failure) : []
-  const off = new Set(names)
+  const failedNodeNames = failure ? listFailedNodes(failure) : []
+  const failedNodeSet = new Set(failedNodeNames)
+  const otherUnreadyNodes = (facts.nodes ?? []).filter(
+    ({ ready, name }) => !ready && !failedNodeSet.has(name),
+  )
   return {
-    off: names,
+    off: failedNodeNames,
     isDrain: failure !== null && 'drain' in failure,
-    down: (facts.nodes ?? []).filter(({ ready, name }) => !ready && !off.has(name)).map(({ name }) => name),
-    virtualClusters: predictRunningOutcomes(facts, off) ?? [],
+    down: otherUnreadyNodes.map(({ name }) => name),
+    virtualClusters: predictRunningOutcomes(facts, failedNodeSet) ?? [],
   }
 }
 
 /** Lists all nodes. If the facts have no list of nodes, lists those on which pods run. */
-function listKnownNodes({ nodes, virtualClusters }: HostFacts) {
+function listKnownNodes({ nodes, virtualClusters }: HostFacts): readonly SchedulableNode[] {
   if (nodes) return nodes.map(({ name, zone = null }) => ({ name, zone }))
   const pods = (virtualClusters ?? []).flatMap((virtualCluster) => virtualCluster.pods ?? [])
   const nodeNames = pods.map(({ node }) => node).filter((name) => name !== null)

@@ -28,20 +28,29 @@ drain, upgrade, nodes, removed, disks, store and host; pods are called cp-0, etc
 
 Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
+const jsonIndentWidth = 2
+
 /** `vcluster-wizard whatif`. */
 export const whatifCommand = defineCommand({
   usage,
   options: whatifOptions,
   details,
   run: async (options, io) => {
-    if (options.batch) await runBatch(io, 'whatif')
-    else if (options.printConfig)
-      await printConfig(io, 'whatif', options, await loadTeamFile(io, options, options.file?.[0]))
-    else {
-      const result = await simulateFailure(options, io)
-      if (!result.ok) return 1
-      await io.out(options.output === 'json' ? `${toLogSafeJson(result.report, 2)}\n` : formatWhatif(result))
+    if (options.batch) {
+      await runBatch(io, 'whatif')
+      return 0
     }
+    if (options.printConfig) {
+      // This shows the options together with the defaults from the team's file, and simulates nothing.
+      const firstValuesFile = options.file?.[0]
+      const teamFile = await loadTeamFile(io, options, firstValuesFile)
+      await printConfig(io, 'whatif', options, teamFile)
+      return 0
+    }
+    const result = await simulateFailure(options, io)
+    if (!result.ok) return 1
+    if (options.output === 'json') await io.out(`${toLogSafeJson(result.report, jsonIndentWidth)}\n`)
+    else await io.out(formatWhatif(result))
     return 0
   },
 })

@@ -5,7 +5,7 @@ import {
   chartMinorsNewestFirst,
 } from './catalog/catalog.ts'
 import { prepareValidation, validateValues } from './catalog/validate.ts'
-import type { Chart } from './render/chart.ts'
+import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import type { ChartTemplates, Template } from './render/context.ts'
 import { renderTemplates } from './render/render.ts'
 import { renderTemplatesCached } from './render/render-once.ts'
@@ -23,7 +23,7 @@ import { createTrialTemplates } from './render/trial-templates.ts'
  * One importer per minor version, so that a page loads only the templates of the chosen version and their
  * dependencies.
  */
-const importers: Readonly<Record<string, () => Promise<{ chart: ChartTemplates }>>> = {
+const templateImportersByMinor: Readonly<Record<string, () => Promise<{ chart: ChartTemplates }>>> = {
   '0.38': () => import('./render/templates/index.ts'),
   '0.37': () => import('./render/v0.37.ts'),
   '0.36': () => import('./render/v0.36.ts'),
@@ -45,84 +45,104 @@ const importers: Readonly<Record<string, () => Promise<{ chart: ChartTemplates }
   '0.20': () => import('./render/v0.20.ts'),
 }
 
-/** Loads the templates of a chart minor version (`0.36`); null if it is not supported. */
-export async function loadTemplates(minor: string): Promise<ChartTemplates | null> {
-  const importer = Object.hasOwn(importers, minor) ? importers[minor] : undefined
-  return importer ? (await importer()).chart : null
-}
+/** The template of the Secret that contains all values as YAML. */
+const configSecretFileName = 'config-secret.yaml'
 
 /**
- * Loads the catalog and templates of a chart minor version (`0.36`); null if it is not supported.
+ * Loads the catalog and templates of a chart minor version (`0.36`). Returns null if it is not supported.
  * @param runningMinor the minor version of the running virtual cluster. If it differs, that chart and those
  *   in between are loaded too.
  */
 export async function loadVersion(minor: string, runningMinor: string = minor): Promise<LoadedChart | null> {
   const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
   if (!catalog || !templates) return null
-  const version = { catalog, chart: createBuiltInChart(catalog, templates) }
-  if (runningMinor === minor) return version
+  const loadedChart = { catalog, chart: createBuiltInChart(catalog, templates) }
+  if (runningMinor === minor) return loadedChart
   return {
-    ...version,
+    ...loadedChart,
     runningChart: await loadVersion(runningMinor),
     intermediateCharts: await loadIntermediateVersions(runningMinor, minor),
   }
 }
 
-/**
- * Loads the minor versions strictly between `from` and `to`, oldest first: 0.34 and 0.35 for an upgrade from
- * 0.33 to 0.36.
- */
-export async function loadIntermediateVersions(from: string, to: string): Promise<readonly LoadedChart[]> {
-  const between = chartMinorsNewestFirst.filter(
-    (minor) => compareMinors(minor, from) > 0 && compareMinors(minor, to) < 0,
-  )
-  const charts = await Promise.all(between.toReversed().map((minor) => loadVersion(minor)))
-  return charts.filter((chart) => chart !== null)
+/** Loads the templates of a chart minor version (`0.36`). Returns null if it is not supported. */
+export async function loadTemplates(minor: string): Promise<ChartTemplates | null> {
+  const importTemplates = Object.hasOwn(templateImportersByMinor, minor)
+    ? templateImportersByMinor[minor]
+    : undefined
+  if (!importTemplates) return null
+  const { chart: templates } = await importTemplates()
+  return templates
 }
 
 /**
- * Builds a `Chart`, whose functions merge, validate and render values, from the built-in catalog and
- * templates.
+ * Loads the charts between two minor versions, oldest first: 0.34 and 0.35 for an upgrade from 0.33 to 0.36.
  */
-function createBuiltInChart(catalog: Catalog, chart: ChartTemplates): Chart {
-  const { chartVersion } = catalog
+export async function loadIntermediateVersions(
+  oldMinor: string,
+  newMinor: string,
+): Promise<readonly LoadedChart[]> {
+  const minorsOldestFirst = chartMinorsNewestFirst.toReversed()
+  const intermediateMinors = minorsOldestFirst.filter(
+    (minor) => compareMinors(minor, oldMinor) > 0 && compareMinors(minor, newMinor) < 0,
+  )
+  const loadedCharts = await Promise.all(intermediateMinors.map((minor) => loadVersion(minor)))
+  return loadedCharts.filter((loadedChart) => loadedChart !== null)
+}
+
+/**
+ * Builds the functions that merge, validate and render values. Defaults and schema can differ between the
+ * patch versions of a minor version, so the first two functions take an exact version such as `0.36.0`.
+ */
+function createBuiltInChart(catalog: Catalog, templates: ChartTemplates): Chart {
   return {
-    mergeWithDefaults: (overrides, chartRelease) =>
-      coalesceValues(getCatalogOfExactVersion(catalog, chartRelease).defaults, overrides),
-    validate: (values, chartRelease) =>
-      validateValues(getCatalogOfExactVersion(catalog, chartRelease), values),
-    render(input) {
-      const shownVersion = input.chartVersion ?? chartVersion
-      const isOwnMinor = shownVersion.startsWith(`${catalog.minor}.`)
-      const chartRelease = input.templatesVersion ?? (isOwnMinor ? shownVersion : chartVersion)
-      const fullInput = { ...input, chart, chartVersion: shownVersion, templatesVersion: chartRelease }
-      // A trial is a render with one setting changed, to find out which fields that setting affects.
-      return input.canSkipConfigYaml
-        ? renderTemplates({ ...fullInput, chart: createTrialTemplates(chart) })
-        : renderTemplatesCached(fullInput)
-    },
-    // Runs each part once, so that the first real render is fast. The caller can pause at every `yield`.
-    *warmUpInSteps(input) {
-      prepareValidation(catalog)
-      yield
-      const renderTemplate = (file: string, values: JsonObject): void => {
-        const templates = { [file]: chart.templates[file] as Template }
-        renderTemplates({ ...input, values, chart: { ...chart, templates }, chartVersion })
-      }
-      // This Secret contains all values as YAML, which is slow to write, so it is warmed up with one section
-      // at a time.
-      for (const [key, section] of Object.entries(input.values)) {
-        renderTemplate('config-secret.yaml', { [key]: section })
-        yield
-        // The control plane's pod template contains a hash of that YAML, so hashing is warmed up too.
-        const encodings = input.encodings ?? builtInEncodings
-        encodings.sha256(JSON.stringify(section))
-        yield
-      }
-      for (const file of Object.keys(chart.templates)) {
-        renderTemplate(file, input.values)
-        yield
-      }
-    },
+    mergeWithDefaults: (overrides, exactVersion) =>
+      coalesceValues(getCatalogOfExactVersion(catalog, exactVersion).defaults, overrides),
+    validate: (values, exactVersion) =>
+      validateValues(getCatalogOfExactVersion(catalog, exactVersion), values),
+    render: (input) => renderBuiltInChart(catalog, templates, input),
+    warmUpInSteps: (input) => warmUpInSteps(catalog, templates, input),
+  }
+}
+
+function renderBuiltInChart(catalog: Catalog, templates: ChartTemplates, input: RenderInput): RenderResult {
+  // This version appears in the manifests, in the `chart` label and as the default image tag.
+  const chartVersion = input.chartVersion ?? catalog.chartVersion
+  // This version decides how the templates behave. They can only imitate patches of their own minor version.
+  const isOfSameMinor = chartVersion.startsWith(`${catalog.minor}.`)
+  const templatesVersion = input.templatesVersion ?? (isOfSameMinor ? chartVersion : catalog.chartVersion)
+  const fullInput = { ...input, chart: templates, chartVersion, templatesVersion }
+  if (!input.canSkipConfigYaml) return renderTemplatesCached(fullInput)
+  // A trial is a render with one setting changed, to find out which fields that setting affects.
+  return renderTemplates({ ...fullInput, chart: createTrialTemplates(templates) })
+}
+
+/** Runs each part once, so that the first real render is fast. The caller can pause at every `yield`. */
+function* warmUpInSteps(
+  catalog: Catalog,
+  templates: ChartTemplates,
+  input: RenderInput,
+): Generator<undefined, void> {
+  prepareValidation(catalog)
+  yield
+  const renderOneFile = (fileName: string, values: JsonObject): void => {
+    const singleTemplate = {
+      ...templates,
+      templates: { [fileName]: templates.templates[fileName] as Template },
+    }
+    renderTemplates({ ...input, values, chart: singleTemplate, chartVersion: catalog.chartVersion })
+  }
+  // Writing all values as YAML is slow, so the config Secret is warmed up with one section at a time.
+  for (const [key, section] of Object.entries(input.values)) {
+    renderOneFile(configSecretFileName, { [key]: section })
+    yield
+    // The control plane's pod template contains a hash of that YAML, so hashing is warmed up too.
+    const encodings = input.encodings ?? builtInEncodings
+    encodings.sha256(JSON.stringify(section))
+    yield
+  }
+  for (const fileName of Object.keys(templates.templates)) {
+    renderOneFile(fileName, input.values)
+    yield
   }
 }

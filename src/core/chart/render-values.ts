@@ -8,79 +8,93 @@ import { type LoadedChart, createValuesMerger } from './render-config.ts'
 import { getAtPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 
-// Renders a values file as `helm template` would, for callers that have only its text and no config.
+// Renders a values file as `helm template` would. It is for callers that have only the file, and not the
+// whole state of the wizard.
 
 interface RenderValuesInput {
-  /** A values file, or its parsed values. */
+  /** The text of a values file, or its parsed values. */
   readonly text: string | JsonObject
   readonly release: Release
   readonly kubeVersion: string
-  /** Default: the catalog's chart version. */
+  /** The chart version to show in labels and image tags, if it is not that of the loaded chart. */
   readonly chartVersion?: string
-  /** Faster encodings provided by the host environment. */
+  /** Faster encoding and hash functions, such as those of Node.js. */
   readonly codec?: FastEncodings
 }
 
 export interface RenderedValues {
   readonly ok: true
   readonly manifests: readonly Manifest[]
-  /** The `config.yaml` in the config Secret. */
+  /** The text of vCluster's own `config.yaml`, which the chart puts into a Secret. */
   readonly config: string
   /** The pod template's annotation `vClusterConfigHash`; null if no workload is rendered. */
   readonly configHash: string | null
 }
 
-/**
- * The first reason why Helm would refuse the values. The kind `values` means invalid YAML; `HelmRejection`
- * explains the other kinds.
- */
+/** The first reason why Helm would refuse the values. The kinds and field names appear in JSON output. */
 export interface RejectedValues {
   readonly ok: false
+  /** The kind `values` means invalid YAML. The other kinds name the later step at which Helm fails. */
   readonly kind: 'values' | HelmRejection['kind']
   readonly message: string
   readonly path?: Path
   /** The line of a YAML error, from 1. */
   readonly line?: number
   readonly column?: number
-  /** Further schema violations. */
+  /** The schema violations after the first one. */
   readonly more?: readonly HelmRejection[]
 }
+
 export type RenderValuesResult = RenderedValues | RejectedValues
 
 /**
  * Parses a values file, merges it with the chart defaults, validates it and renders it. Stops at the first
- * stage that fails.
+ * step that fails.
  */
-export function renderValues(version: LoadedChart, input: RenderValuesInput): RenderValuesResult {
-  const { catalog, chart } = version
-  // A chart package that the user supplied (`own`) keeps the version in its Chart.yaml.
-  const defaultChartVersion = catalog.userChart ? undefined : catalog.chartVersion
-  const { text, chartVersion = defaultChartVersion } = input
-  const parsedValues = typeof text === 'string' ? readValues(text) : { ok: true as const, values: text }
-  if (!parsedValues.ok) return { ...parsedValues, kind: 'values' }
-  const values = createValuesMerger(version)(parsedValues.values)
-  const [rejection, ...otherRejections] = chart.validate(values, catalog.chartVersion)
-  if (rejection)
-    return { ok: false, ...rejection, ...(otherRejections.length > 0 && { more: otherRejections }) }
-  const result = chart.render({
-    chartVersion,
+export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput): RenderValuesResult {
+  const { catalog, chart } = loadedChart
+  const parseResult =
+    typeof input.text === 'string' ? readValues(input.text) : { ok: true as const, values: input.text }
+  if (!parseResult.ok) return { ...parseResult, kind: 'values' }
+
+  const mergeWithDefaults = createValuesMerger(loadedChart)
+  const effectiveValues = mergeWithDefaults(parseResult.values)
+  const [firstRejection, ...otherRejections] = chart.validate(effectiveValues, catalog.chartVersion)
+  if (firstRejection) return toRejectedValues(firstRejection, otherRejections)
+
+  const renderResult = chart.render({
+    chartVersion: input.chartVersion ?? getDefaultShownVersion(loadedChart),
     templatesVersion: catalog.chartVersion,
-    values,
+    values: effectiveValues,
     release: input.release,
     kubeVersion: input.kubeVersion,
     encodings: input.codec,
   })
-  if (!result.ok) return result
-  return { ...result, config: readConfigYaml(result.manifests), configHash: readConfigHash(result.manifests) }
+  if (!renderResult.ok) return renderResult
+  const { manifests } = renderResult
+  return { ...renderResult, config: readConfigYaml(manifests), configHash: readConfigHash(manifests) }
 }
 
-/**
- * Returns the plain text of `config.yaml`, which the renderer remembers for each config Secret; empty if
- * there is none.
- */
+function toRejectedValues(
+  firstRejection: HelmRejection,
+  otherRejections: readonly HelmRejection[],
+): RejectedValues {
+  if (otherRejections.length === 0) return { ok: false, ...firstRejection }
+  return { ok: false, ...firstRejection, more: otherRejections }
+}
+
+/** Returns undefined for a chart that the user supplied, so that it shows the version in its Chart.yaml. */
+function getDefaultShownVersion({ catalog }: LoadedChart): string | undefined {
+  return catalog.userChart ? undefined : catalog.chartVersion
+}
+
+/** Returns the plain text of `config.yaml`, or an empty string if there is none. */
 function readConfigYaml(manifests: readonly Manifest[]): string {
   const secret = findRenderedObject(manifests, 'config-secret.yaml')
-  return (secret && configYamlBySecret.get(secret)) ?? ''
+  if (!secret) return ''
+  // The Secret has the text in base64. The renderer records the plain text in this map while it builds the
+  // Secret.
+  return configYamlBySecret.get(secret) ?? ''
 }
 
 function readConfigHash(manifests: readonly Manifest[]): string | null {

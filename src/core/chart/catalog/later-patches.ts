@@ -1,19 +1,18 @@
 import type { Catalog } from './catalog.ts'
 
 /**
- * For some minor versions, a newer patch release exists than the one whose templates we have. This table
- * lists those newer releases.
- * Source: a user's notes, with the digests of these charts.
+ * The latest patch version of each chart minor version for which our templates come from an earlier patch.
+ * Source: a user's notes, which name these charts with their digests.
  * @checked 2026-12-29
  */
-const laterPatches: Readonly<Record<string, string>> = {
+const latestPatchVersionsByMinor: Readonly<Record<string, string>> = {
   '0.34': '0.34.9',
   '0.35': '0.35.5',
   '0.36': '0.36.4',
 }
 
-/** Returns the newest patch release of a chart's minor version that is known to exist. */
+/** Returns the latest patch version that is known to exist in the minor version of a chart. */
 export const getLatestPatchVersion = ({
   minor,
   chartVersion,
-}: Pick<Catalog, 'minor' | 'chartVersion'>): string => laterPatches[minor] ?? chartVersion
+}: Pick<Catalog, 'minor' | 'chartVersion'>): string => latestPatchVersionsByMinor[minor] ?? chartVersion

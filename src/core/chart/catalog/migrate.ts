@@ -1,170 +1,262 @@
 import type { Edit } from '../../config.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
-import {
-  isSameJson,
-  getAtPath,
-  isPathPrefix,
-  splitDottedPath,
-  setAtPath,
-  unsetAtPath,
-} from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, isPathPrefix, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { Catalog } from './catalog.ts'
 import { findChartSetting, supportsSetting } from './fields.ts'
-import { type MovedSetting, movedSettings, type MovedSettingPart } from './moved-settings.ts'
+import type { MovedSettingPart } from './moved-setting-parts.ts'
+import { type MovedSetting, movedSettings } from './moved-settings.ts'
 import { getReleasedMinor } from './other-versions.ts'
 
-// Migrates the user's overrides to a newer chart version, following the table `movedSettings`. A setting is
-// "moved" if the newer chart has an equivalent, and "dropped" if it has none. A section can move in "parts",
-// key by key: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`.
+// Migrates the user's overrides to a newer chart version, following the table `movedSettings`. A section can
+// move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`. A part is "dropped" if it has an
+// effect now, but no place in the newer chart.
 
 /**
- * The edits that rewrite one setting of an older chart for a newer one. They do not remove the parts that
- * have no equivalent.
+ * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
  */
 export interface SettingMove {
   readonly from: Path
-  /** The new paths. Empty if the setting was switched off or had no effect, so nothing is lost. */
+  /** This is empty if the setting is only removed, because it was switched off or had no effect. */
   readonly to: readonly Path[]
   readonly edits: readonly Edit[]
 }
 
 /** The user's settings for a newer chart, and what happened to them. */
 export interface Migration {
-  /** The overrides with the moves applied and the dropped settings removed. */
+  /** The overrides with the moves applied and the dropped parts removed. */
   readonly values: JsonObject
   /** The moves in the order in which they apply. They lose nothing. */
   readonly moves: readonly SettingMove[]
-  /** The old paths of settings that were in effect and have no place in this chart. */
+  /** The old paths of the dropped parts. */
   readonly dropped: readonly Path[]
+}
+
+/** A setting in the overrides that must be migrated. */
+interface OutdatedSetting {
+  readonly entry: MovedSetting
+  readonly oldValue: Json
+  readonly migratableParts: readonly MovedSettingPart[]
+}
+
+/** What can be carried over from an outdated setting. */
+interface MigratedParts {
+  /** The old paths of the parts that have a new place, or that the newer chart does not need. */
+  readonly oldPaths: Path[]
+  /** The values to set, each with its new path. */
+  readonly newLeaves: PathValue[]
+}
+
+/** The old paths of the parts that cannot be carried over. */
+interface LeftoverParts {
+  readonly droppedPaths: Path[]
+  /** These parts have no effect anyway, so removing them loses nothing. */
+  readonly ineffectivePaths: Path[]
 }
 
 /**
  * Migrates the user's settings from any older chart to this one. A value that is already at the new path
  * wins. Typos and settings of later charts stay, so that the chart rejects them.
  *
- * The result is the same through any intermediate version, except for settings that one version rejects and
- * the next accepts again (volume snapshots in 0.36).
+ * Migrating in several steps gives the same result as migrating at once. The exception are settings that one
+ * version rejects and the next accepts again (volume snapshots in 0.36).
  */
 export function migrateValues(overrides: JsonObject, catalog: Catalog): Migration {
-  let values = overrides
-  const moves: SettingMove[] = []
-  const dropped: Path[] = []
-  for (const setting of movedSettings) {
-    const { from } = setting
-    const value = getAtPath(values, from)
-    if (value === undefined || !isOutdated(setting, value, catalog)) continue
-
-    // Find the new place of each part.
-    const parts = value === null ? [] : (setting.parts?.(value, overrides) ?? listUnchangedParts(setting))
-    const { handledPaths, newValues } = relocateParts(parts, from, values, catalog)
-
-    // What has no new place is lost, unless it had no effect anyway.
-    const earlierPaths = [...moves.map((move) => move.from), ...dropped]
-    const unhandledPaths = findUnhandledPaths(value, from, [...handledPaths, ...earlierPaths])
-    const lostPaths = unhandledPaths.filter((path) => isInEffect(setting, getAtPath(values, path) ?? null))
-    const losesNothing = ![...lostPaths, ...dropped].some((path) => isPathPrefix(from, path))
-
-    // Record the move. Its edits leave the lost parts alone.
-    const pathsToRemove = losesNothing
-      ? [from]
-      : [...handledPaths, ...unhandledPaths.filter((path) => !lostPaths.includes(path))]
-    const edits: readonly Edit[] = [
-      ...pathsToRemove.map((path) => ({ op: 'unset' as const, path })),
-      ...newValues
-        .filter(({ path }) => isPathPrefix(from, path) || getAtPath(values, path) === undefined)
-        .map((leaf) => ({ op: 'set' as const, ...leaf })),
-    ]
-    const to = setting.to.filter((section) => newValues.some(({ path }) => isPathPrefix(section, path)))
-    if (pathsToRemove.length > 0) moves.push({ from, to, edits })
-    dropped.push(...lostPaths)
-
-    // Later entries of the table see the values without the old setting.
-    values = edits.reduce(
-      (result, edit) => (edit.op === 'set' ? setAtPath(result, edit.path, edit.value) : result),
-      unsetAtPath(values, from),
-    )
+  let migration: Migration = { values: overrides, moves: [], dropped: [] }
+  for (const entry of movedSettings) {
+    const oldValue = getAtPath(migration.values, entry.oldPath)
+    if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
+    const migratableParts = listMigratableParts(entry, oldValue, overrides)
+    migration = migrateSetting({ entry, oldValue, migratableParts }, migration, catalog)
   }
-  return { values, moves, dropped }
+  return migration
 }
 
 /**
- * Checks whether the value is written for an older chart, and this entry of the table leads to its successor
- * in the given chart.
+ * Checks whether the value is written for an older chart, and whether this entry is the one to migrate it.
  */
-function isOutdated(setting: MovedSetting, value: Json, catalog: Catalog): boolean {
-  const { from, removedInMinor, oldType } = setting
-  const minor = getReleasedMinor(catalog)
-  if (minor !== undefined && !isAtLeast(minor, `0.${removedInMinor}`)) return false
-  if (oldType) {
-    // The setting kept its path and changed only its type.
-    const hasOldType = oldType === 'object' ? isObject(value) : typeof value === 'string'
-    return hasOldType && (findChartSetting(catalog, from)?.type ?? oldType) !== oldType
-  }
-  // A setting that moved twice has an entry for each successor. The first that this chart has is used.
-  const entries = movedSettings.filter((other) => isSameJson(other.from, from))
-  const bestEntry = entries.find(({ to }) => to.some((path) => supportsSetting(catalog, path))) ?? entries[0]
-  return bestEntry === setting && !supportsSetting(catalog, from)
+function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): boolean {
+  const chartMinor = getReleasedMinor(catalog)
+  const isChartBeforeMove = chartMinor !== undefined && !isAtLeast(chartMinor, `0.${entry.removedInMinor}`)
+  if (isChartBeforeMove) return false
+  if (entry.oldType) return hasOutdatedType(entry, value, catalog)
+  return chooseEntry(entry.oldPath, catalog) === entry && !supportsSetting(catalog, entry.oldPath)
 }
 
-/** Describes a setting that moves as a whole. The empty key stands for the setting itself. */
-const listUnchangedParts = ({ to }: MovedSetting): readonly MovedSettingPart[] =>
-  to.map((path) => ['', path.join('.')])
-
-const listLeaves = (value: Json, path: Path = []): readonly PathValue[] =>
-  isObject(value) && Object.keys(value).length > 0
-    ? Object.entries(value).flatMap(([key, child]) => listLeaves(child, [...path, key]))
-    : [{ path, value }]
+/** Checks whether the value still has the old type of its setting, while the chart expects another. */
+function hasOutdatedType({ oldPath, oldType }: MovedSetting, value: Json, catalog: Catalog): boolean {
+  const hasOldType = oldType === 'object' ? isObject(value) : typeof value === 'string'
+  if (!hasOldType) return false
+  const typeInChart = findChartSetting(catalog, oldPath)?.type ?? null
+  return typeInChart !== null && typeInChart !== oldType
+}
 
 /**
- * Converts the parts of a setting and finds their new paths. Skips a part if the chart lacks its new path, or
- * the user has set another value there.
+ * A setting that moved twice has an entry for each successor. This chooses the first whose successor the
+ * chart has, or else the very first.
  */
-function relocateParts(parts: readonly MovedSettingPart[], from: Path, values: JsonObject, catalog: Catalog) {
-  const handledPaths: Path[] = []
-  const newValues: PathValue[] = []
-  for (const [key, to, convert] of parts) {
-    const oldPath = key === '' ? from : [...from, ...splitDottedPath(key)]
-    const oldValue = getAtPath(values, oldPath)
-    if (oldValue === undefined || oldValue === null) continue
-    const isDiscarded = to === ''
-    if (isDiscarded) handledPaths.push(oldPath)
-    const newValue = convert ? convert(oldValue, catalog) : oldValue
-    if (isDiscarded || newValue === undefined) continue
-    // A converted value moves as a whole, any other one key by key.
-    for (const leaf of convert ? [{ path: [], value: newValue }] : listLeaves(newValue)) {
-      const path = [...splitDottedPath(to), ...leaf.path]
-      const existingValue = isSameJson(path, from) ? undefined : getAtPath(values, path)
-      const hasConflict = existingValue !== undefined && !isSameJson(existingValue, leaf.value)
-      if (!supportsSetting(catalog, path) || hasConflict) continue
-      handledPaths.push([...oldPath, ...leaf.path])
-      newValues.push({ path, value: leaf.value })
+function chooseEntry(oldPath: Path, catalog: Catalog): MovedSetting | undefined {
+  const entries = movedSettings.filter((entry) => isSameJson(entry.oldPath, oldPath))
+  const entryWithSuccessor = entries.find(({ successorPaths }) =>
+    successorPaths.some((path) => supportsSetting(catalog, path)),
+  )
+  return entryWithSuccessor ?? entries[0]
+}
+
+function listMigratableParts(
+  entry: MovedSetting,
+  oldValue: Json,
+  originalOverrides: JsonObject,
+): readonly MovedSettingPart[] {
+  if (oldValue === null) return []
+  if (entry.listMigratableParts) return entry.listMigratableParts(oldValue, originalOverrides)
+  // The setting moves as a whole.
+  return entry.successorPaths.map((newPath) => ({ action: 'move', subpath: [], newPath }))
+}
+
+/** Adds one outdated setting to the migration. */
+function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog: Catalog): Migration {
+  const { oldPath, successorPaths } = setting.entry
+  const migratedParts = migrateParts(setting, migration.values, catalog)
+  const leftoverParts = findLeftoverParts(setting, migratedParts, migration)
+  const allDroppedPaths = [...migration.dropped, ...leftoverParts.droppedPaths]
+
+  // The move removes the whole old setting only if that loses nothing.
+  const hasDroppedParts = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
+  const pathsToUnset = hasDroppedParts
+    ? [...migratedParts.oldPaths, ...leftoverParts.ineffectivePaths]
+    : [oldPath]
+  const leavesToSet = migratedParts.newLeaves.filter(({ path }) =>
+    mustSetPath(path, oldPath, migration.values),
+  )
+  const move: SettingMove = {
+    from: oldPath,
+    to: successorPaths.filter((successor) =>
+      migratedParts.newLeaves.some(({ path }) => isPathPrefix(successor, path)),
+    ),
+    edits: buildEdits(pathsToUnset, leavesToSet),
+  }
+  return {
+    values: replaceOldSetting(migration.values, oldPath, leavesToSet),
+    moves: pathsToUnset.length > 0 ? [...migration.moves, move] : migration.moves,
+    dropped: allDroppedPaths,
+  }
+}
+
+/**
+ * A new path that already has its value needs no edit, unless it lies in the old setting, which is removed.
+ */
+function mustSetPath(newPath: Path, oldPath: Path, values: JsonObject): boolean {
+  return isPathPrefix(oldPath, newPath) || getAtPath(values, newPath) === undefined
+}
+
+function buildEdits(pathsToUnset: readonly Path[], leavesToSet: readonly PathValue[]): readonly Edit[] {
+  return [
+    ...pathsToUnset.map((path): Edit => ({ op: 'unset', path })),
+    ...leavesToSet.map(({ path, value }): Edit => ({ op: 'set', path, value })),
+  ]
+}
+
+/** Unlike the edits of the move, this removes the old setting together with its dropped parts. */
+function replaceOldSetting(values: JsonObject, oldPath: Path, newLeaves: readonly PathValue[]): JsonObject {
+  let newValues = unsetAtPath(values, oldPath)
+  for (const { path, value } of newLeaves) newValues = setAtPath(newValues, path, value)
+  return newValues
+}
+
+/** Finds the new path and value of each part that the user has set. */
+function migrateParts(
+  { entry, migratableParts }: OutdatedSetting,
+  values: JsonObject,
+  catalog: Catalog,
+): MigratedParts {
+  const migratedParts: MigratedParts = { oldPaths: [], newLeaves: [] }
+  for (const part of migratableParts) {
+    const partPath = [...entry.oldPath, ...part.subpath]
+    const partValue = getAtPath(values, partPath)
+    if (partValue === undefined || partValue === null) continue
+    if (part.action === 'discard') {
+      migratedParts.oldPaths.push(partPath)
+      continue
+    }
+    const relativeLeaves = part.convert
+      ? toSingleLeaf(part.convert(partValue, catalog))
+      : listLeaves(partValue)
+    for (const { path: subpath, value } of relativeLeaves) {
+      const newLeaf = { path: [...part.newPath, ...subpath], value }
+      const canSetLeaf =
+        supportsSetting(catalog, newLeaf.path) && !hasOtherValue(values, newLeaf, entry.oldPath)
+      if (!canSetLeaf) continue
+      migratedParts.oldPaths.push([...partPath, ...subpath])
+      migratedParts.newLeaves.push(newLeaf)
     }
   }
-  return { handledPaths, newValues }
+  return migratedParts
 }
 
-/** Finds the largest sections of a value that contain none of the handled paths. */
-function findUnhandledPaths(value: Json, valuePath: Path, handledPaths: readonly Path[]): readonly Path[] {
-  const handledBelow = handledPaths.filter((path) => isPathPrefix(valuePath, path))
-  if (handledBelow.length === 0) return [valuePath]
-  if (!isObject(value) || handledBelow.some((path) => path.length === valuePath.length)) return []
-  const byKey = groupItems(handledBelow, (path) => path[valuePath.length] ?? '')
+/** A converted value moves as a whole. If the conversion has failed, nothing moves. */
+function toSingleLeaf(convertedValue: Json | undefined): readonly PathValue[] {
+  return convertedValue === undefined ? [] : [{ path: [], value: convertedValue }]
+}
+
+/** Splits a value key by key: `{a: {b: 1}}` has one leaf, with the path `a.b`. */
+function listLeaves(value: Json, path: Path = []): readonly PathValue[] {
+  const hasChildren = isObject(value) && Object.keys(value).length > 0
+  if (!hasChildren) return [{ path, value }]
+  return Object.entries(value).flatMap(([key, child]) => listLeaves(child, [...path, key]))
+}
+
+/** Checks whether the user has already set a different value at the path of a new leaf. */
+function hasOtherValue(values: JsonObject, newLeaf: PathValue, oldPath: Path): boolean {
+  // A setting that only changes its type replaces itself.
+  if (isSameJson(newLeaf.path, oldPath)) return false
+  const existingValue = getAtPath(values, newLeaf.path)
+  return existingValue !== undefined && !isSameJson(existingValue, newLeaf.value)
+}
+
+function findLeftoverParts(
+  { entry, oldValue }: OutdatedSetting,
+  migratedParts: MigratedParts,
+  migration: Migration,
+): LeftoverParts {
+  // An earlier entry of the table may have moved or dropped a key of this section. The section as a whole is
+  // then not a leftover; only its other keys are.
+  const pathsOfEarlierEntries = [...migration.moves.map((move) => move.from), ...migration.dropped]
+  const excludedPaths = [...migratedParts.oldPaths, ...pathsOfEarlierEntries]
+  const leftoverParts: LeftoverParts = { droppedPaths: [], ineffectivePaths: [] }
+  for (const path of listRemainingPaths(oldValue, entry.oldPath, excludedPaths)) {
+    const value = getAtPath(migration.values, path) ?? null
+    if (wouldRemovalMatter(entry, value)) leftoverParts.droppedPaths.push(path)
+    else leftoverParts.ineffectivePaths.push(path)
+  }
+  return leftoverParts
+}
+
+/**
+ * Lists the largest sections of a value that contain none of the excluded paths. For
+ * `{a: {x: 1, y: 2}, b: {z: 3}}` without `a.x`, these are `a.y` and `b`.
+ */
+function listRemainingPaths(value: Json, valuePath: Path, excludedPaths: readonly Path[]): readonly Path[] {
+  const excludedPathsInValue = excludedPaths.filter((path) => isPathPrefix(valuePath, path))
+  if (excludedPathsInValue.length === 0) return [valuePath]
+  const isWholeValueExcluded = excludedPathsInValue.some((path) => path.length === valuePath.length)
+  if (isWholeValueExcluded || !isObject(value)) return []
+  const excludedPathsByChildKey = groupItems(excludedPathsInValue, (path) => path[valuePath.length] ?? '')
   return Object.entries(value).flatMap(([key, child]) =>
-    findUnhandledPaths(child, [...valuePath, key], byKey.get(key) ?? []),
+    listRemainingPaths(child, [...valuePath, key], excludedPathsByChildKey.get(key) ?? []),
   )
 }
 
-/**
- * Checks whether dropping a value would change anything. If newer charts always have the feature on, only
- * switching it off does.
- */
-const isInEffect = ({ isAlwaysOn }: MovedSetting, value: Json): boolean =>
-  isAlwaysOn ? (getAtPath(value, ['enabled']) ?? value) === false : !isOff(value)
+function wouldRemovalMatter({ isAlwaysOn }: MovedSetting, value: Json): boolean {
+  if (!isAlwaysOn) return !isSwitchedOff(value)
+  // Newer charts always have this feature on, so only a user who switched it off loses something.
+  const switchValue = getAtPath(value, ['enabled']) ?? value
+  return switchValue === false
+}
 
-/** Checks whether a section has no effect because its switch, or all of its switches, are off. */
-function isOff(value: Json): boolean {
+/** Checks whether a value is false or empty, or is a section in which `enabled` or everything else is off. */
+function isSwitchedOff(value: Json): boolean {
   if (!isObject(value)) return value === false || value === null || value === '' || isSameJson(value, [])
-  return value['enabled'] === false || Object.values(value).every(isOff)
+  return value['enabled'] === false || Object.values(value).every(isSwitchedOff)
 }

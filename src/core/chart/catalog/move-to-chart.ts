@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { asList, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import {
   isSameJson,
   getAtPath,
@@ -14,47 +14,130 @@ import { migrateValues, type SettingMove } from './migrate.ts'
 import { movedSettings } from './moved-settings.ts'
 import { applyMove } from './moves.ts'
 
-// Converts the user's overrides when they switch to another chart version, newer or older. `migrate.ts`
-// handles the way forward; this file adds the way back.
+// Converts the user's overrides when they switch to another chart version, newer or older. The way forward is
+// the migration in `migrate.ts`; this file adds the way back.
+
+/** How a setting of newer charts is written for an older one. */
+interface ReverseMove {
+  readonly newerPath: Path
+  readonly olderPath: Path
+  readonly convert?: (value: Json) => Json
+}
+
+const reverseMoves: readonly ReverseMove[] = [
+  { newerPath: splitDottedPath('sleep.auto'), olderPath: splitDottedPath('sleepMode'), convert: toSleepMode },
+  { newerPath: splitDottedPath('platform.apiKey'), olderPath: splitDottedPath('external.platform.apiKey') },
+  { newerPath: splitDottedPath('platform.project'), olderPath: splitDottedPath('external.platform.project') },
+  ...listReversalsOfPlainMoves(),
+]
 
 /**
- * Finds the moves that lose no part of their setting. Other settings stay unchanged, for the user to decide.
+ * Returns the overrides with the paths and types that the target chart has for them. Settings that cannot be
+ * converted without loss stay unchanged, for the user to decide.
+ * @param runningValues the values of the running release, if there is one
  */
+export function convertOverrides(
+  overrides: JsonObject,
+  currentCatalog: Catalog,
+  targetCatalog: Catalog,
+  runningValues: JsonObject = {},
+): JsonObject {
+  let values = undoUneditedMoves(overrides, runningValues, currentCatalog)
+  // These two steps act on settings that are too new for the target chart.
+  values = restoreOlderPaths(values, targetCatalog)
+  values = restoreOlderTypes(values, targetCatalog)
+  // This step acts on settings that are too old for it.
+  return findLosslessMoves(values, targetCatalog).reduce(applyMove, values)
+}
+
+/** Finds the moves to a newer chart that lose no part of their setting. */
 function findLosslessMoves(overrides: JsonObject, catalog: Catalog): readonly SettingMove[] {
-  const { moves, dropped } = migrateValues(overrides, catalog)
-  return moves.filter(({ from }) => !dropped.some((path) => isPathPrefix(from, path)))
+  const { moves, dropped: droppedPaths } = migrateValues(overrides, catalog)
+  return moves.filter((move) => !droppedPaths.some((path) => isPathPrefix(move.from, path)))
 }
 
 /**
- * If the running release has old settings that were migrated and not edited since, restores them to their
- * original form.
+ * Settings of the running release may have been moved when the user chose the current chart. This gives those
+ * that were not edited since their original form again.
  */
-function undoUnchangedMoves(overrides: JsonObject, runningValues: JsonObject, catalog: Catalog): JsonObject {
-  return findLosslessMoves(runningValues, catalog).reduceRight((values, { from, edits }) => {
-    const addedValues = edits.flatMap((edit) => (edit.op === 'set' ? [edit] : []))
-    const originalValue = getAtPath(runningValues, from)
-    const isUnchanged = addedValues.every(({ path, value }) => isSameJson(getAtPath(values, path), value))
-    const withoutAddedValues = addedValues.reduce((result, { path }) => unsetAtPath(result, path), values)
-    const isOldPathFree = getAtPath(withoutAddedValues, from) === undefined
-    if (originalValue === undefined || !isOldPathFree || !isUnchanged) return values
-    return setAtPath(withoutAddedValues, from, originalValue)
-  }, overrides)
+function undoUneditedMoves(
+  overrides: JsonObject,
+  runningValues: JsonObject,
+  currentCatalog: Catalog,
+): JsonObject {
+  const movesLastFirst = findLosslessMoves(runningValues, currentCatalog).toReversed()
+  let values = overrides
+  for (const move of movesLastFirst) values = undoMoveIfUnedited(values, move, runningValues)
+  return values
+}
+
+function undoMoveIfUnedited(values: JsonObject, move: SettingMove, runningValues: JsonObject): JsonObject {
+  const originalValue = getAtPath(runningValues, move.from)
+  if (originalValue === undefined) return values
+  const setEdits = move.edits.filter((edit) => edit.op === 'set')
+  const isUnedited = setEdits.every(({ path, value }) => isSameJson(getAtPath(values, path), value))
+  if (!isUnedited) return values
+
+  let valuesWithoutMove = values
+  for (const { path } of setEdits) valuesWithoutMove = unsetAtPath(valuesWithoutMove, path)
+  const isOldPathFree = getAtPath(valuesWithoutMove, move.from) === undefined
+  return isOldPathFree ? setAtPath(valuesWithoutMove, move.from, originalValue) : values
+}
+
+/** Settings that moved as a whole, without conversion, can simply move back. */
+function listReversalsOfPlainMoves(): readonly ReverseMove[] {
+  const reversals: ReverseMove[] = []
+  for (const { oldPath, successorPaths, listMigratableParts } of movedSettings) {
+    const [newerPath] = successorPaths
+    const movesInParts = listMigratableParts !== undefined
+    if (newerPath && !movesInParts) reversals.push({ newerPath, olderPath: oldPath })
+  }
+  return reversals
+}
+
+/** Moves each setting back that the chart only has under its older path. */
+function restoreOlderPaths(overrides: JsonObject, catalog: Catalog): JsonObject {
+  let values = overrides
+  for (const { newerPath, olderPath, convert } of reverseMoves) {
+    const value = getAtPath(values, newerPath)
+    if (value === undefined) continue
+    const hasOnlyOlderPath = !supportsSetting(catalog, newerPath) && supportsSetting(catalog, olderPath)
+    const isOlderPathFree = getAtPath(values, olderPath) === undefined
+    if (!hasOnlyOlderPath || !isOlderPathFree) continue
+    const olderValue = convert ? convert(value) : value
+    values = setAtPath(unsetAtPath(values, newerPath), olderPath, olderValue)
+  }
+  return values
+}
+
+/** Converts each setting back for which the chart still expects the older type. */
+function restoreOlderTypes(overrides: JsonObject, catalog: Catalog): JsonObject {
+  let values = overrides
+  for (const { oldPath: path, oldType } of movedSettings) {
+    const expectsOldType = oldType !== undefined && findChartSetting(catalog, path)?.type === oldType
+    if (!expectsOldType) continue
+    const value = getAtPath(values, path)
+    if (!value) continue
+    // Only two settings changed their type: an image that was a string, and the node pools that were a map.
+    const olderValue = oldType === 'string' ? joinImageReference(value) : ungroupNodePools(value)
+    if (olderValue) values = setAtPath(values, path, olderValue)
+  }
+  return values
 }
 
 /** Converts a value of `sleep.auto` back to the older `sleepMode`. */
-function toSleepMode(value: Json): Json {
-  if (!isObject(value)) return value
-  const { timezone, wakeup, ...autoSleep } = value
-  return {
-    enabled: true,
-    ...(timezone !== undefined && { timeZone: timezone }),
-    autoSleep,
-    ...(wakeup !== undefined && { autoWakeup: wakeup }),
-  }
+function toSleepMode(sleepAuto: Json): Json {
+  if (!isObject(sleepAuto)) return sleepAuto
+  const { timezone, wakeup, ...autoSleep } = sleepAuto
+  const sleepMode: Record<string, Json> = { enabled: true }
+  if (timezone !== undefined) sleepMode['timeZone'] = timezone
+  sleepMode['autoSleep'] = autoSleep
+  if (wakeup !== undefined) sleepMode['autoWakeup'] = wakeup
+  return sleepMode
 }
 
 /**
- * Joins registry, repository and tag into one string. Returns undefined if a part is left to the chart
+ * Joins registry, repository and tag into one string. Returns undefined if one of them is left to the chart
  * default.
  */
 function joinImageReference(image: Json): Json | undefined {
@@ -68,66 +151,26 @@ function joinImageReference(image: Json): Json | undefined {
 }
 
 /**
- * Undoes the grouping of node pools by provider: `[{provider: aws, static: [pool]}]` becomes
- * `{static: [pool]}`, with the provider in each pool. Returns undefined if a provider has settings of its
- * own.
+ * Undoes the grouping of node pools by provider: `[{provider: aws, static: [{name: a}]}]` becomes
+ * `{static: [{name: a, provider: aws}]}`. Returns undefined if a provider has settings besides its lists of
+ * pools.
  */
-function ungroupNodePools(groups: Json): Json | undefined {
-  let pools: JsonObject = {}
-  for (const { provider = '', ...kinds } of read.objectList(groups, []))
-    for (const kind of Object.keys(kinds)) {
-      if (!Array.isArray(kinds[kind])) return undefined
-      const providerPools = read
-        .objectList(kinds, [kind])
-        .map(({ nodeTypeSelector: requirements, ...pool }) =>
-          Object.assign(pool, { provider }, requirements && { requirements }),
-        )
-      pools = { ...pools, [kind]: [...read.list(pools, [kind]), ...providerPools] }
+function ungroupNodePools(providerGroups: Json): Json | undefined {
+  let poolsByType: JsonObject = {}
+  for (const { provider = '', ...groupPoolsByType } of asList(providerGroups).filter(isObject)) {
+    for (const [poolType, pools] of Object.entries(groupPoolsByType)) {
+      if (!Array.isArray(pools)) return undefined
+      const olderPools = asList(pools)
+        .filter(isObject)
+        .map((pool) => toOlderNodePool(pool, provider))
+      poolsByType = { ...poolsByType, [poolType]: [...read.list(poolsByType, [poolType]), ...olderPools] }
     }
-  return Object.keys(pools).length > 0 ? pools : undefined
+  }
+  return Object.keys(poolsByType).length > 0 ? poolsByType : undefined
 }
 
-/** Gives settings the type that an older chart has for them. */
-const restoreOldTypes = (overrides: JsonObject, catalog: Catalog): JsonObject =>
-  movedSettings.reduce((values, { from, oldType }) => {
-    const value =
-      oldType && findChartSetting(catalog, from)?.type === oldType ? getAtPath(values, from) : undefined
-    // Only two settings changed their type: an image that was a string, and the node pools that were a map.
-    const oldValue = value && (oldType === 'string' ? joinImageReference(value) : ungroupNodePools(value))
-    return oldValue ? setAtPath(values, from, oldValue) : values
-  }, overrides)
-
-type ReverseMove = readonly [newer: Path, older: Path, convert?: (value: Json) => Json]
-
-const reverseMoves: readonly ReverseMove[] = [
-  [splitDottedPath('sleep.auto'), splitDottedPath('sleepMode'), toSleepMode],
-  [splitDottedPath('platform.apiKey'), splitDottedPath('external.platform.apiKey')],
-  [splitDottedPath('platform.project'), splitDottedPath('external.platform.project')],
-  // Settings that moved as a whole, without conversion, can simply move back.
-  ...movedSettings.flatMap(({ from, to: [to], parts }): ReverseMove[] => (to && !parts ? [[to, from]] : [])),
-]
-
-/** Moves settings that an older chart has under their earlier names. */
-const restoreOldNames = (overrides: JsonObject, catalog: Catalog): JsonObject =>
-  reverseMoves.reduce((values, [newer, older, convert]) => {
-    const value = getAtPath(values, newer)
-    if (value === undefined || supportsSetting(catalog, newer) || !supportsSetting(catalog, older))
-      return values
-    if (getAtPath(values, older) !== undefined) return values
-    return setAtPath(unsetAtPath(values, newer), older, convert ? convert(value) : value)
-  }, overrides)
-
-/**
- * Returns the overrides under the names that another chart version has for them.
- * @param runningValues the values of the running release, if there is one
- */
-export function convertOverrides(
-  overrides: JsonObject,
-  from: Catalog,
-  to: Catalog,
-  runningValues: JsonObject = {},
-): JsonObject {
-  const restoredValues = undoUnchangedMoves(overrides, runningValues, from)
-  const downgradedValues = restoreOldTypes(restoreOldNames(restoredValues, to), to)
-  return findLosslessMoves(downgradedValues, to).reduce(applyMove, downgradedValues)
+/** In older charts, each pool names its provider, and `nodeTypeSelector` is called `requirements`. */
+function toOlderNodePool({ nodeTypeSelector, ...otherFields }: JsonObject, provider: Json): JsonObject {
+  const pool = { ...otherFields, provider }
+  return nodeTypeSelector ? { ...pool, requirements: nodeTypeSelector } : pool
 }

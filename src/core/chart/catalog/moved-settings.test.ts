@@ -15,7 +15,8 @@ async function catalogOf(minor: string) {
 
 const isListed = ({ path, gone }: { path: Path; gone: number }): boolean =>
   movedSettings.some(
-    (row) => row.removedInMinor === gone && (isPathPrefix(row.from, path) || isPathPrefix(path, row.from)),
+    (row) =>
+      row.removedInMinor === gone && (isPathPrefix(row.oldPath, path) || isPathPrefix(path, row.oldPath)),
   )
 
 test('has every removed setting, with the version that removed it', async () => {

@@ -1,258 +1,182 @@
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { parseMinorNumber } from '../../text/formats/minor.ts'
-import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import type { Catalog } from './catalog.ts'
-import { findShippedImageTag } from './validate.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
+import { splitDottedPath } from '../../text/values/tree.ts'
+import { convertImageReferenceToMap, groupNodePoolsByProvider } from './convert-old-values.ts'
+import {
+  listApiServerImageParts,
+  listClusterStoreParts,
+  listComponentImageParts,
+  listComponentPullPolicyParts,
+  listExternalPlatformParts,
+  listPartsForSleepAuto,
+  listPartsForSleepMode,
+  listSnapshotRulesParts,
+  type MovedSettingPart,
+  type OldValueConverter,
+} from './moved-setting-parts.ts'
 
-// The table `movedSettings`, at the end of this file, lists the settings that newer chart versions moved,
-// converted or removed. The functions before it build its entries and convert values. A minor version is
-// written as a number: 32 means 0.32.
+// The table of the settings that newer chart versions moved, converted or removed. Each entry starts with the
+// number of the first minor version without the old setting: 32 means 0.32.
 
 /**
- * Describes how one key of a moved setting migrates. `key` is empty for the setting itself, and `to` is empty
- * if the key can be discarded without loss. `convert` returns undefined if the value has no equivalent.
+ * Lists the parts of an old value that can be migrated. All other parts are lost, so an empty list means that
+ * nothing carries over. The second argument lets it compare with settings that earlier entries have already
+ * moved.
  */
-export type MovedSettingPart = readonly [
-  key: string,
-  to: string,
-  convert?: (value: Json, catalog: Catalog) => Json | undefined,
-]
+type PartLister = (oldValue: Json, originalOverrides: JsonObject) => readonly MovedSettingPart[]
 
 /** A setting that newer charts have elsewhere, in another form or not at all. */
 export interface MovedSetting {
-  readonly from: Path
-  /** The first minor version without it: 32 for `0.32`. */
+  readonly oldPath: Path
   readonly removedInMinor: number
   /** Its new paths, or the settings to use instead; empty if there are none. */
-  readonly to: readonly Path[]
-  /** Lists the parts of a value that can be migrated. Without this function, the value moves unchanged. */
-  readonly parts?: (value: Json, overrides: JsonObject) => readonly MovedSettingPart[]
+  readonly successorPaths: readonly Path[]
+  /** Without this function, the whole value moves unchanged. */
+  readonly listMigratableParts?: PartLister | undefined
   /** Its old type, if only that changed. */
   readonly oldType?: 'string' | 'object'
   /** Newer charts behave as if it were on, so something is lost only if it is off. */
   readonly isAlwaysOn?: true
 }
 
-/** Builds an entry of the table. `to` has the new paths, separated by spaces. */
-const move = (
-  removedInMinor: number,
-  from: string,
-  to: string,
-  parts?: MovedSetting['parts'],
-): MovedSetting => ({
-  from: splitDottedPath(from),
-  removedInMinor,
-  to: to.split(' ').filter(Boolean).map(splitDottedPath),
-  ...(parts && { parts }),
-})
-
-/** The key of a part that is the setting itself. */
-const wholeSetting = ''
-
-/** Builds the part for a key that can be discarded without loss. */
-const discardKey = (key: string): MovedSettingPart => [key, '']
-
-const keepNothing = (): readonly MovedSettingPart[] => []
-
-const removeSettings = (removedInMinor: number, ...settings: readonly string[]): readonly MovedSetting[] =>
-  settings.map((from) => move(removedInMinor, from, '', keepNothing))
-
-const markAlwaysOn = (removedInMinor: number, from: string): MovedSetting => ({
-  ...move(removedInMinor, from, '', keepNothing),
-  isAlwaysOn: true,
-})
-
-const changeType = (
-  removedInMinor: number,
-  path: string,
-  oldType: 'string' | 'object',
-  convert: (value: Json, catalog: Catalog) => Json | undefined,
-): MovedSetting => ({
-  ...move(removedInMinor, path, path, () => [[wholeSetting, path, convert]]),
-  oldType,
-})
-
-/** Moves keys, separated by spaces, into another section under the same names. */
-const moveKeys = (section: string, keys: string, oldPrefix = ''): readonly MovedSettingPart[] =>
-  keys.split(' ').map((key) => [`${oldPrefix}${key}`, `${section}.${key}`])
-
-/** In 0.24, the wake-up schedule moved out of `autoSleep`. */
-const toSleepMode = (): readonly MovedSettingPart[] => [
-  ...moveKeys('sleepMode', 'enabled timeZone autoSleep.afterInactivity autoSleep.schedule autoSleep.exclude'),
-  ['autoSleep.wakeup', 'sleepMode.autoWakeup'],
-]
+const k8sPath = 'controlPlane.distro.k8s'
+const standalonePath = 'controlPlane.standalone'
+const networkPolicyPath = 'policies.networkPolicy'
+const secretSyncPath = 'integrations.externalSecrets.sync'
 
 /**
- * `autoSleep` and `autoWakeup` became one section without a switch, so the switch alone has no equivalent.
- */
-const toSleep = (value: Json): readonly MovedSettingPart[] =>
-  read.isTrue(value, ['enabled']) && Object.keys(read.object(value, [])).length > 1
-    ? [
-        discardKey('enabled'),
-        ...moveKeys('sleep.auto', 'afterInactivity schedule', 'autoSleep.'),
-        ['timeZone', 'sleep.auto.timezone'],
-        ...moveKeys('sleep.auto', 'exclude wakeup', 'autoSleep.'),
-        ['autoWakeup', 'sleep.auto.wakeup'],
-      ]
-    : []
-
-/** Converts whole seconds to a duration: `3600` becomes `1h`. */
-function toDuration(value: Json): Json {
-  const seconds = typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value
-  if (typeof seconds !== 'number' || !Number.isInteger(seconds)) return value
-  if (seconds > 0 && seconds % 3600 === 0) return `${seconds / 3600}h`
-  return seconds > 0 && seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`
-}
-
-const snapshotParts: readonly MovedSettingPart[] = [
-  discardKey('autoSnapshot.enabled'),
-  ...moveKeys('snapshots.auto', 'schedule timezone retention storage volumes', 'autoSnapshot.'),
-]
-
-/** `external.platform` was split into 4 sections in 0.32, and snapshots lost their switch. */
-const splitPlatformSettings = (value: Json): readonly MovedSettingPart[] => [
-  ...moveKeys('platform', 'apiKey project'),
-  ['autoSleep.afterInactivity', 'sleep.auto.afterInactivity', toDuration],
-  ...moveKeys('sleep.auto', 'schedule timezone', 'autoSleep.'),
-  ['autoSleep.autoWakeup', 'sleep.auto.wakeup'],
-  ['autoDelete.afterInactivity', 'deletion.auto.afterInactivity', toDuration],
-  ...(read.isTrue(value, ['autoSnapshot', 'enabled']) ? snapshotParts : []),
-]
-
-const k8s = 'controlPlane.distro.k8s'
-
-/**
- * The tags of chart 0.25 by Kubernetes minor version. Later charts get the same, as they would after an
- * upgrade through 0.25.
- */
-const tagsOfChart25: Readonly<Record<number, string>> = { 30: 'v1.30.2', 31: 'v1.31.1', 32: 'v1.32.8' }
-
-/**
- * Since 0.25, one image contains all components. Only the Kubernetes minor version of the old tag is kept.
- */
-const toKubernetesTag = (tag: Json, catalog: Catalog): Json | undefined =>
-  typeof tag === 'string'
-    ? (tagsOfChart25[parseMinorNumber(tag) ?? 0] ?? findShippedImageTag(catalog, tag) ?? undefined)
-    : undefined
-
-/** Discards the registry and repository of a component if they are those of Kubernetes itself. */
-const discardDefaultImageKeys = (image: Json): readonly MovedSettingPart[] =>
-  ['registry', 'repository']
-    .filter((key) => /^(?:registry\.k8s\.io|kube-[a-z-]+)$/.test(read.string(image, [key])))
-    .map(discardKey)
-
-const matchesApiServer = (value: Json | undefined, overrides: JsonObject, key: string): boolean =>
-  isSameJson(value, getAtPath(overrides, splitDottedPath(`${k8s}.apiServer.${key}`)))
-
-/** The other components now use the image of the API server. */
-const mergeComponentImage = (component: string): readonly MovedSetting[] => [
-  move(25, `${k8s}.${component}.image`, `${k8s}.image`, (image, overrides) =>
-    matchesApiServer(getAtPath(image, ['tag']), overrides, 'image.tag')
-      ? [...discardDefaultImageKeys(image), discardKey('tag')]
-      : [],
-  ),
-  move(25, `${k8s}.${component}.imagePullPolicy`, `${k8s}.imagePullPolicy`, (policy, overrides) =>
-    matchesApiServer(policy, overrides, 'imagePullPolicy') ? [discardKey(wholeSetting)] : [],
-  ),
-]
-
-/**
- * Splits an image reference. All parts are set, because their defaults belong to another image. `a.io/alpine`
- * stays whole, because vCluster inserts `library/` between a registry and a repository without a slash.
- */
-function toImage(value: Json): Json | undefined {
-  // Matches `ghcr.io/org/app:1.2`, where the registry and the tag are optional.
-  const reference =
-    /^(?:([\w-]+[.:][\w.:-]+|localhost)\/(?=.*\/))?((?:[\w.:-]+\/)*[\w.@-]+)(?::([\w.@:-]+))?$/
-  const [, registry = '', repository, tag = 'latest'] = reference.exec(read.string(value, [])) ?? []
-  return repository === undefined ? undefined : { registry, repository, tag }
-}
-
-/** Since 0.30, node pools are grouped by their provider, and `requirements` is called `nodeTypeSelector`. */
-function toProviders(value: Json): Json | undefined {
-  const groups = new Map<Json, JsonObject>()
-  for (const [kind, pools] of Object.entries(read.object(value, []))) {
-    if (!['static', 'dynamic'].includes(kind) || !Array.isArray(pools)) return undefined
-    for (const entry of read.list(pools, [])) {
-      const { provider, requirements, ...pool }: JsonObject = isObject(entry) ? entry : {}
-      if (provider === undefined) return undefined
-      const group = groups.get(provider) ?? { provider }
-      const renamedPool = { ...pool, ...(requirements !== undefined && { nodeTypeSelector: requirements }) }
-      groups.set(provider, { ...group, [kind]: [...read.list(group, [kind]), renamedPool] })
-    }
-  }
-  return groups.size > 0 ? [...groups.values()] : undefined
-}
-
-const policies = 'policies.networkPolicy'
-const stores = 'integrations.externalSecrets.sync'
-const standalone = 'controlPlane.standalone'
-
-/**
- * Settings that were moved or removed. The order matters: if a setting has several entries, the one with its
- * nearest successor comes first, and a setting comes before the section that contained it.
+ * The order matters in two cases. If a setting moved twice, the entry for the earlier move comes first. And a
+ * setting comes before the section that contained it.
  * Sources: chart/values.schema.json, chart/templates, config/config.go and config/warnings.go of
  * loft-sh/vcluster at each minor version.
  */
 export const movedSettings: readonly MovedSetting[] = [
-  move(25, `${k8s}.apiServer.image`, `${k8s}.image`, (image) => [
-    ...discardDefaultImageKeys(image),
-    ['tag', `${k8s}.image.tag`, toKubernetesTag],
+  defineMove(25, `${k8sPath}.apiServer.image`, [`${k8sPath}.image`], listApiServerImageParts),
+  defineMove(25, `${k8sPath}.apiServer.imagePullPolicy`, [`${k8sPath}.imagePullPolicy`]),
+  ...defineMovesToSharedImage('controllerManager'),
+  ...defineMovesToSharedImage('scheduler'),
+  defineManualMove(26, 'controlPlane.distro.k0s', k8sPath),
+  defineManualMove(33, 'controlPlane.distro.k3s', k8sPath),
+  defineMove(30, `${standalonePath}.autoNodes.requirements`, [
+    `${standalonePath}.autoNodes.nodeTypeSelector`,
   ]),
-  move(25, `${k8s}.apiServer.imagePullPolicy`, `${k8s}.imagePullPolicy`),
-  ...['controllerManager', 'scheduler'].flatMap(mergeComponentImage),
-  move(26, 'controlPlane.distro.k0s', k8s, keepNothing),
-  move(33, 'controlPlane.distro.k3s', k8s, keepNothing),
-  move(30, `${standalone}.autoNodes.requirements`, `${standalone}.autoNodes.nodeTypeSelector`),
-  move(27, 'privateNodes.kubelet.cgroupDriver', 'privateNodes.kubelet.config.cgroupDriver'),
-  changeType(27, 'sync.toHost.pods.rewriteHosts.initContainer.image', 'string', toImage),
-  changeType(30, 'privateNodes.autoNodes', 'object', toProviders),
-  move(24, 'experimental.sleepMode', 'sleepMode', toSleepMode),
-  move(24, 'experimental.sleepMode', 'sleep.auto', toSleep),
-  move(32, 'sleepMode', 'sleep.auto', toSleep),
-  move(
+  defineMove(27, 'privateNodes.kubelet.cgroupDriver', ['privateNodes.kubelet.config.cgroupDriver']),
+  defineTypeChange(27, 'sync.toHost.pods.rewriteHosts.initContainer.image', {
+    oldType: 'string',
+    convert: convertImageReferenceToMap,
+  }),
+  defineTypeChange(30, 'privateNodes.autoNodes', { oldType: 'object', convert: groupNodePoolsByProvider }),
+
+  defineMove(24, 'experimental.sleepMode', ['sleepMode'], listPartsForSleepMode),
+  defineMove(24, 'experimental.sleepMode', ['sleep.auto'], listPartsForSleepAuto),
+  defineMove(32, 'sleepMode', ['sleep.auto'], listPartsForSleepAuto),
+  defineMove(
     32,
     'external.platform',
-    'platform.project platform.apiKey sleep.auto deletion.auto snapshots.auto',
-    splitPlatformSettings,
+    ['platform.project', 'platform.apiKey', 'sleep.auto', 'deletion.auto', 'snapshots.auto'],
+    listExternalPlatformParts,
   ),
-  ...removeSettings(32, 'external'),
-  move(26, 'experimental.multiNamespaceMode', 'sync.toHost.namespaces', keepNothing),
-  move(28, 'experimental.genericSync', 'sync.toHost.customResources', keepNothing),
-  ...removeSettings(21, 'experimental.syncSettings.syncLabels'),
-  ...removeSettings(25, 'experimental.reuseNamespace'),
-  ...removeSettings(
-    26,
-    'experimental.syncSettings.disableSync',
-    'experimental.syncSettings.rewriteKubernetesService',
+  defineRemoval(32, 'external'),
+
+  defineManualMove(26, 'experimental.multiNamespaceMode', 'sync.toHost.namespaces'),
+  defineManualMove(28, 'experimental.genericSync', 'sync.toHost.customResources'),
+  defineRemoval(21, 'experimental.syncSettings.syncLabels'),
+  defineRemoval(25, 'experimental.reuseNamespace'),
+  defineRemoval(26, 'experimental.syncSettings.disableSync'),
+  defineRemoval(26, 'experimental.syncSettings.rewriteKubernetesService'),
+  defineRemoval(27, `${standalonePath}.joinNode.name`),
+  defineRemoval(27, `${standalonePath}.joinNode.containerd.importImages`),
+  defineRemoval(27, 'privateNodes.joinNode.containerd.importImages'),
+  defineRemoval(27, 'privateNodes.autoUpgrade.bundleRepository'),
+  defineRemoval(27, 'privateNodes.importNodeBinaries'),
+  defineRemoval(28, `${standalonePath}.bundle`),
+  defineRemoval(28, `${standalonePath}.bundleRepository`),
+  defineRemoval(28, `${standalonePath}.syncConfig`),
+  defineRemoval(28, 'experimental.isolatedControlPlane'),
+  defineRemoval(29, 'experimental.syncSettings.targetNamespace'),
+  defineRemoval(36, 'snapshots.auto.volumes'),
+  defineRemoval(36, 'deploy.volumeSnapshotController'),
+
+  // Only 0.36 rejects the four settings of this group. The next version accepts them again.
+  defineRemoval(36, 'sync.toHost.volumeSnapshots'),
+  defineRemoval(36, 'sync.toHost.volumeSnapshotContents'),
+  defineRemoval(36, 'sync.fromHost.volumeSnapshotClasses'),
+  defineMove(36, 'rbac.enableVolumeSnapshotRules', [], listSnapshotRulesParts),
+
+  defineMove(29, `${secretSyncPath}.stores`, [`${secretSyncPath}.toHost.stores`]),
+  defineAlwaysOn(29, `${secretSyncPath}.externalSecrets`),
+  defineMove(
+    29,
+    `${secretSyncPath}.clusterStores`,
+    [`${secretSyncPath}.fromHost.clusterStores`],
+    listClusterStoreParts,
   ),
-  ...removeSettings(
-    27,
-    `${standalone}.joinNode.name`,
-    `${standalone}.joinNode.containerd.importImages`,
-    'privateNodes.joinNode.containerd.importImages',
-    'privateNodes.autoUpgrade.bundleRepository',
-    'privateNodes.importNodeBinaries',
-  ),
-  ...removeSettings(28, `${standalone}.bundle`, `${standalone}.bundleRepository`, `${standalone}.syncConfig`),
-  ...removeSettings(28, 'experimental.isolatedControlPlane'),
-  ...removeSettings(29, 'experimental.syncSettings.targetNamespace'),
-  ...removeSettings(36, 'snapshots.auto.volumes', 'deploy.volumeSnapshotController'),
-  // Only 0.36 rejects these 4.
-  ...removeSettings(36, 'sync.toHost.volumeSnapshots', 'sync.toHost.volumeSnapshotContents'),
-  ...removeSettings(36, 'sync.fromHost.volumeSnapshotClasses'),
-  move(36, 'rbac.enableVolumeSnapshotRules', '', (value) =>
-    getAtPath(value, ['enabled']) === 'auto' ? [discardKey('enabled')] : [],
-  ),
-  move(29, `${stores}.stores`, `${stores}.toHost.stores`),
-  markAlwaysOn(29, `${stores}.externalSecrets`),
-  move(29, `${stores}.clusterStores`, `${stores}.fromHost.clusterStores`, () => [
-    ['enabled', `${stores}.fromHost.clusterStores.enabled`],
-    ['selector.labels', `${stores}.fromHost.clusterStores.selector.matchLabels`],
+
+  defineMove(31, `${networkPolicyPath}.outgoingConnections.ipBlock`, [
+    `${networkPolicyPath}.workload.publicEgress`,
   ]),
-  move(31, `${policies}.outgoingConnections.ipBlock`, `${policies}.workload.publicEgress`),
-  markAlwaysOn(31, `${policies}.outgoingConnections.platform`),
-  ...removeSettings(31, `${policies}.outgoingConnections`),
-  move(31, `${policies}.extraControlPlaneRules`, `${policies}.controlPlane.egress`),
-  move(31, `${policies}.extraWorkloadRules`, `${policies}.workload.egress`),
+  defineAlwaysOn(31, `${networkPolicyPath}.outgoingConnections.platform`),
+  defineRemoval(31, `${networkPolicyPath}.outgoingConnections`),
+  defineMove(31, `${networkPolicyPath}.extraControlPlaneRules`, [`${networkPolicyPath}.controlPlane.egress`]),
+  defineMove(31, `${networkPolicyPath}.extraWorkloadRules`, [`${networkPolicyPath}.workload.egress`]),
 ]
+
+function defineMove(
+  removedInMinor: number,
+  oldPath: string,
+  successorPaths: readonly string[],
+  listMigratableParts?: PartLister,
+): MovedSetting {
+  return {
+    oldPath: splitDottedPath(oldPath),
+    removedInMinor,
+    successorPaths: successorPaths.map(splitDottedPath),
+    listMigratableParts,
+  }
+}
+
+/** Defines a setting that has a successor, but whose value cannot be carried over automatically. */
+function defineManualMove(removedInMinor: number, oldPath: string, successorPath: string): MovedSetting {
+  return defineMove(removedInMinor, oldPath, [successorPath], listNoParts)
+}
+
+/** Defines a setting without a successor. */
+function defineRemoval(removedInMinor: number, oldPath: string): MovedSetting {
+  return defineMove(removedInMinor, oldPath, [], listNoParts)
+}
+
+/** Defines a switch that was removed because its feature is now always on. */
+function defineAlwaysOn(removedInMinor: number, oldPath: string): MovedSetting {
+  return { ...defineRemoval(removedInMinor, oldPath), isAlwaysOn: true }
+}
+
+/** Defines a setting that kept its path, but has another type. */
+function defineTypeChange(
+  removedInMinor: number,
+  path: string,
+  { oldType, convert }: { readonly oldType: 'string' | 'object'; readonly convert: OldValueConverter },
+): MovedSetting {
+  const wholeSetting: MovedSettingPart = {
+    action: 'move',
+    subpath: [],
+    newPath: splitDottedPath(path),
+    convert,
+  }
+  return { ...defineMove(removedInMinor, path, [path], () => [wholeSetting]), oldType }
+}
+
+/** Since 0.25, a component of Kubernetes has no image of its own, and shares that of the API server. */
+function defineMovesToSharedImage(component: string): readonly MovedSetting[] {
+  return [
+    defineMove(25, `${k8sPath}.${component}.image`, [`${k8sPath}.image`], listComponentImageParts),
+    defineMove(
+      25,
+      `${k8sPath}.${component}.imagePullPolicy`,
+      [`${k8sPath}.imagePullPolicy`],
+      listComponentPullPolicyParts,
+    ),
+  ]
+}
+
+function listNoParts(): readonly MovedSettingPart[] {
+  return []
+}

@@ -1,5 +1,5 @@
 import { applyEditToValues } from '../../apply.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { JsonObject, Path, PathValue } from '../../text/json.ts'
 import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import { listSchemaKeys, supportsSetting } from './fields.ts'
@@ -7,105 +7,153 @@ import { migrateValues, type SettingMove } from './migrate.ts'
 import { movedSettings } from './moved-settings.ts'
 import { findOtherVersions, getReleasedMinor } from './other-versions.ts'
 
+// Finds the right place for a setting that the chart rejects. Either the setting comes from an older chart,
+// or the user has written it too high up in the tree.
+
+interface SuggestedMove extends SettingMove {
+  /** Whether the edits also remove a value that has an effect and cannot be carried over. */
+  readonly isLossy?: boolean
+}
+
+/** How many levels are searched below the section in which the user wrote an unknown key. */
+const maxSearchedLevels = 3
+
+/** If a resource can be synced in both directions, the first of these sections wins. */
+const syncDirectionPaths: readonly Path[] = [
+  ['sync', 'toHost'],
+  ['sync', 'fromHost'],
+]
+
+const backingStoreKeyPattern = /etcd|backingstore|database/i
+const dnsKeyPattern = /coredns/i
+
 /**
- * Finds the fix for one setting that the chart rejects: migrate it if it comes from an older chart, or move
- * it to the section that it belongs in. Unlike the edits of `migrateValues`, these also remove the parts that
- * have no successor (`isLossy`). Returns null if there is nowhere to move it, for example a setting that is
- * in effect and has no successor.
+ * Finds the move that fixes one rejected setting. Returns null if there is nowhere to move it.
  * @param path the rejected setting, or a section of rejected settings
  */
-export function findSettingMove(
-  overrides: JsonObject,
-  path: Path,
-  catalog: Catalog,
-): (SettingMove & { readonly isLossy?: boolean }) | null {
+export function findSettingMove(overrides: JsonObject, path: Path, catalog: Catalog): SuggestedMove | null {
   const value = getAtPath(overrides, path)
   if (value === undefined) return null
-  const removal = { op: 'unset', path } as const
-
-  // The setting comes from an older chart.
   const migration = migrateValues(overrides, catalog)
-  const moves = migration.moves.filter(({ from }) => isPathPrefix(path, from))
-  const dropped = migration.dropped.filter((droppedPath) => isPathPrefix(path, droppedPath))
-  if (moves.length > 0 || dropped.length > 0) {
-    const edits = [removal, ...moves.flatMap((move) => move.edits.filter(({ op }) => op === 'set'))]
-    const newPaths = moves.flatMap((move) => move.to)
-    const [firstDroppedPath] = dropped
-    const isLossy = firstDroppedPath !== undefined
-    const to = isLossy && newPaths.length === 0 ? findSuccessors(catalog, firstDroppedPath) : newPaths
-    if (isLossy && to.length === 0) return null
-    return { from: path, to, edits, isLossy }
-  }
-  // A key that another chart version has is not a misplaced key, so no other section is searched for it.
-  const rightPath = findOtherVersions(getReleasedMinor(catalog), path)
-    ? null
-    : findKeyInSubsections(catalog, path)
-  if (!rightPath || changesComponent(path, rightPath)) return null
-  const isFree = getAtPath(overrides, rightPath) === undefined
-  return {
-    from: path,
-    to: [rightPath],
-    edits: isFree ? [removal, { op: 'set', path: rightPath, value }] : [removal],
-  }
+  const moves = migration.moves.filter((move) => isPathPrefix(path, move.from))
+  const firstDroppedPath = migration.dropped.find((droppedPath) => isPathPrefix(path, droppedPath))
+  const isFromOlderChart = moves.length > 0 || firstDroppedPath !== undefined
+  if (isFromOlderChart) return suggestMigration(path, { moves, firstDroppedPath }, catalog)
+  return suggestMoveToSubsection(overrides, { path, value }, catalog)
 }
 
 /** Applies the edits of a move to the overrides. */
-export const applyMove = (overrides: JsonObject, { edits }: SettingMove): JsonObject =>
-  edits.reduce(applyEditToValues, overrides)
+export function applyMove(overrides: JsonObject, { edits }: SettingMove): JsonObject {
+  return edits.reduce(applyEditToValues, overrides)
+}
 
-/** Finds the paths that replace a removed setting, or the nearest removed section around it. */
+/**
+ * Combines the moves within an old setting into one. It removes the whole setting, including the parts that
+ * the migration drops because they cannot be carried over.
+ */
+function suggestMigration(
+  oldPath: Path,
+  {
+    moves,
+    firstDroppedPath,
+  }: { readonly moves: readonly SettingMove[]; readonly firstDroppedPath: Path | undefined },
+  catalog: Catalog,
+): SuggestedMove | null {
+  const setEdits = moves.flatMap((move) => move.edits.filter(({ op }) => op === 'set'))
+  const edits: SettingMove['edits'] = [{ op: 'unset', path: oldPath }, ...setEdits]
+  const newPaths = moves.flatMap((move) => move.to)
+  const isLossy = firstDroppedPath !== undefined
+  if (!isLossy || newPaths.length > 0) return { from: oldPath, to: newPaths, edits, isLossy }
+
+  // No value carries over, but there may be a setting to use instead, such as the distro k8s for k3s.
+  const successorPaths = findSuccessors(catalog, firstDroppedPath)
+  if (successorPaths.length === 0) return null
+  return { from: oldPath, to: successorPaths, edits, isLossy }
+}
+
+/**
+ * Moves a misplaced key down to its section. If the user has set it there too, the misplaced one is removed.
+ */
+function suggestMoveToSubsection(
+  overrides: JsonObject,
+  { path, value }: PathValue,
+  catalog: Catalog,
+): SuggestedMove | null {
+  // A key that another chart version has at this path is not misplaced.
+  const existsInOtherVersion = findOtherVersions(getReleasedMinor(catalog), path) !== null
+  if (existsInOtherVersion) return null
+  const correctPath = findKeyInSubsections(catalog, path)
+  if (!correctPath || changesComponent(path, correctPath)) return null
+
+  const removal = { op: 'unset', path } as const
+  const isCorrectPathUnset = getAtPath(overrides, correctPath) === undefined
+  return {
+    from: path,
+    to: [correctPath],
+    edits: isCorrectPathUnset ? [removal, { op: 'set', path: correctPath, value }] : [removal],
+  }
+}
+
+/**
+ * Finds the settings to use instead of a removed one. If the table of moved settings names none for the
+ * setting itself, those of the nearest section around it count.
+ */
 export function findSuccessors(catalog: Catalog, removedPath: Path): readonly Path[] {
-  for (let length = removedPath.length; length > 0; length--) {
-    const ancestor = removedPath.slice(0, length)
-    const entries = movedSettings.filter(({ from }) => isSameJson(from, ancestor))
-    const entry = entries.find(({ to }) => to.some((successor) => supportsSetting(catalog, successor)))
+  for (let depth = removedPath.length; depth > 0; depth--) {
+    const sectionPath = removedPath.slice(0, depth)
+    const entry = movedSettings.find(
+      ({ oldPath, successorPaths }) =>
+        isSameJson(oldPath, sectionPath) && successorPaths.some((path) => supportsSetting(catalog, path)),
+    )
     if (!entry) continue
     // Of several successors, prefer the one with the same key: `platform.apiKey` for
     // `external.platform.apiKey`.
-    const sameKeySuccessors = entry.to.filter((successor) => successor.at(-1) === removedPath[length])
-    return sameKeySuccessors.length > 0 ? sameKeySuccessors : entry.to
+    const keyInSection = removedPath[depth]
+    const sameKeySuccessors = entry.successorPaths.filter((path) => path.at(-1) === keyInSection)
+    return sameKeySuccessors.length > 0 ? sameKeySuccessors : entry.successorPaths
   }
   return []
 }
 
+/**
+ * Checks whether moving a setting would configure another component, such as etcd instead of the control
+ * plane. Correcting the spelling of a key within its section never counts.
+ */
+export function changesComponent(oldPath: Path, newPath: Path): boolean {
+  const staysInSection = isSameJson(oldPath.slice(0, -1), newPath.slice(0, -1))
+  return !staysInSection && classifyComponent(oldPath) !== classifyComponent(newPath)
+}
+
 function classifyComponent(path: Path): 'store' | 'dns' | 'other' {
-  if (path.some((key) => /etcd|backingstore|database/i.test(key))) return 'store'
-  return path.some((key) => /coredns/i.test(key)) ? 'dns' : 'other'
+  if (path.some((key) => backingStoreKeyPattern.test(key))) return 'store'
+  return path.some((key) => dnsKeyPattern.test(key)) ? 'dns' : 'other'
 }
 
 /**
- * Checks whether moving a setting from `from` to `to` would configure another component, such as etcd instead
- * of the control plane. Correcting the spelling of a key within its section never counts.
- */
-export const changesComponent = (from: Path, to: Path): boolean =>
-  classifyComponent(from) !== classifyComponent(to) && !isSameJson(from.slice(0, -1), to.slice(0, -1))
-
-/** How many levels `findKeyInSubsections` searches below the section in which the user wrote the key. */
-const maxLevels = 3
-
-/**
  * Looks for an unknown key further down in the schema: `sync.ingresses` gives `sync.toHost.ingresses`, and
- * `persistence.size` gives `persistence.volumeClaim.size`. Null if there is no match, or several. If a
- * resource can be synced in both directions, `toHost` wins.
+ * `persistence.size` gives `persistence.volumeClaim.size`. Returns null if there is no match, or if the match
+ * is ambiguous.
  */
 function findKeyInSubsections(catalog: Catalog, unknownPath: Path): Path | null {
-  const parent = unknownPath.slice(0, -1)
-  const name = unknownPath.at(-1)?.toLowerCase()
+  const parentPath = unknownPath.slice(0, -1)
+  if (parentPath.length === 0) return null
+  const lowerCaseKey = unknownPath.at(-1)?.toLowerCase()
+  const endsInSameKey = (path: Path): boolean => path.at(-1)?.toLowerCase() === lowerCaseKey
+  const listChildPaths = (path: Path): readonly Path[] =>
+    listSchemaKeys(catalog, path).map((key) => [...path, key])
+
   // `statefulset` is a typo of its sibling `statefulSet`, not a misplaced key.
-  if (listSchemaKeys(catalog, parent).some((key) => key.toLowerCase() === name)) return null
-  const isInSync = parent.join('.') === 'sync'
-  let sections: readonly Path[] = parent.length === 0 ? [] : [parent]
-  for (let level = 0; level < maxLevels && sections.length > 0; level++) {
-    sections =
-      level === 0 && isInSync
-        ? ['toHost', 'fromHost'].map((key) => ['sync', key])
-        : sections.flatMap((section) => listSchemaKeys(catalog, section).map((key) => [...section, key]))
-    const matches = sections.flatMap((section) =>
-      listSchemaKeys(catalog, section)
-        .filter((key) => key.toLowerCase() === name)
-        .map((key) => [...section, key]),
-    )
-    if (matches.length > 0) return matches.length === 1 || isInSync ? (matches[0] ?? null) : null
+  const siblingPaths = listChildPaths(parentPath)
+  if (siblingPaths.some(endsInSameKey)) return null
+
+  const isParentSyncSection = parentPath.join('.') === 'sync'
+  let pathsOfLevel = isParentSyncSection ? syncDirectionPaths : siblingPaths
+  for (let level = 0; level < maxSearchedLevels; level++) {
+    pathsOfLevel = pathsOfLevel.flatMap(listChildPaths)
+    const [firstMatch, ...otherMatches] = pathsOfLevel.filter(endsInSameKey)
+    if (!firstMatch) continue
+    const isAmbiguous = otherMatches.length > 0 && !isParentSyncSection
+    return isAmbiguous ? null : firstMatch
   }
   return null
 }

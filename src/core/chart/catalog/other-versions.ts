@@ -1,17 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import { patchSettings } from '../facts/patch-settings.ts'
-import { compareMinors, isAtLeast, isPackageId, getNextMinor } from '../../text/formats/minor.ts'
+import { compareMinors, isPackageId, getNextMinor } from '../../text/formats/minor.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import type { Lifetime } from './lifetimes.ts'
 import { findChildForSegment, type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
-import spans from './setting-spans.json'
+import pathsByLifetime from './setting-spans.json'
 
-// When a chart version does not know a setting, finds out which other versions have it, so that the message
-// can say "too new" or "removed" instead of "unknown".
+// When a chart version does not know a setting, this file finds out which other versions have it, so that the
+// message can say "too new" or "removed" instead of "unknown". The lifetime of a setting is the range of
+// minor versions that have it, from `first` to `last`.
 
-/** A setting and the minor versions that have it. */
 interface SettingLifetime extends Lifetime {
   readonly path: Path
 }
@@ -21,93 +21,122 @@ export interface OtherVersions extends SettingLifetime {
   /** True if the setting was added in a later version, false if it was removed. */
   readonly isTooNew: boolean
   /**
-   * If the setting is a section: the newest of the user's keys in it, provided that this key is newer than
-   * the section.
+   * A section that is too new can contain keys that need an even newer chart. This is the newest such key
+   * that the user has set.
    */
   readonly newest: SettingLifetime | null
 }
 
+/** A node in the tree of all settings. Its `data` is the lifetime of its setting. */
 type LifetimeNode = PathTreeNode<Lifetime>
 
 let cachedTree: LifetimeNode | undefined
 
 /**
- * Builds the tree of all settings on first use. The table `spans` maps a range of versions (`0.21-0.25`, or
- * `0.30-` if it is still open) to the paths of its settings, separated by spaces.
+ * Returns the minor version of a built-in chart. Returns undefined for a chart package from the user, which
+ * has an ID in place of its minor version, and can have any settings.
  */
-const getLifetimeTree = (): LifetimeNode =>
-  (cachedTree ??= buildPathTree(
-    Object.entries(spans).flatMap(([span, paths]) => {
-      const [first = '', last] = span.split('-')
-      return paths.split(' ').map((path) => [path, { first, last: last || null }] as const)
-    }),
-  ))
+export function getReleasedMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
+  return isPackageId(minorOrPackageId) ? undefined : minorOrPackageId
+}
 
 /**
- * Returns the minor version of an official chart. Returns undefined for a chart package from the user, which
- * can have any version and settings.
- */
-export const getReleasedMinor = ({ minor }: Catalog): string | undefined =>
-  isPackageId(minor) ? undefined : minor
-
-/**
- * Finds the versions that have a setting which a chart minor version (`0.30`) lacks. Returns null if no
- * version has it.
+ * Looks up a setting that a chart minor version (`0.30`) lacks. Returns null if no version has the setting,
+ * if this version has it after all, or if no version is given.
  * @param path the path up to the first key that the chart lacks
  * @param value the user's value at that path
  */
-export function findOtherVersions(minor: string | undefined, path: Path, value?: Json): OtherVersions | null {
-  if (minor === undefined) return null
-  const node = path.reduce<LifetimeNode | undefined>(
-    (parent, key) => parent && findChildForSegment(parent, key),
-    getLifetimeTree(),
-  )
+export function findOtherVersions(
+  chartMinor: string | undefined,
+  path: Path,
+  value?: Json,
+): OtherVersions | null {
+  if (chartMinor === undefined) return null
+  const node = findLifetimeNode(path)
   if (!node?.data) return null
   const { first, last } = node.data
-  const isAddedLater = !isAtLeast(minor, first)
-  const isRemoved = last !== null && !isAtLeast(last, minor)
-  if (!isAddedLater && !isRemoved) return null
-  const [newest = null] = [...listNestedLifetimes(node, path, isAddedLater ? value : null)]
-    .filter((setting) => compareMinors(setting.first, first) > 0)
-    .toSorted((a, b) => compareMinors(b.first, a.first))
-  return { path, first, last, isTooNew: isAddedLater, newest }
+  const isTooNew = compareMinors(chartMinor, first) < 0
+  const isRemoved = last !== null && compareMinors(chartMinor, last) > 0
+  if (!isTooNew && !isRemoved) return null
+  const nestedSettings = isTooNew ? [...listNestedSettings(node, path, value)] : []
+  return { path, first, last, isTooNew, newest: findNewestSetting(nestedSettings, first) }
 }
 
 /** Checks whether a setting, or a section above it, was added after a chart minor version. */
-export const isNewerThanChart = (minor: string, path: Path): boolean =>
-  !isPackageId(minor) && path.some((_, index) => findOtherVersions(minor, path.slice(0, index + 1))?.isTooNew)
+export function isNewerThanChart(chartMinor: string, path: Path): boolean {
+  if (isPackageId(chartMinor)) return false
+  for (let depth = 1; depth <= path.length; depth++) {
+    if (findOtherVersions(chartMinor, path.slice(0, depth))?.isTooNew) return true
+  }
+  return false
+}
 
-function* listNestedLifetimes(
+function findLifetimeNode(path: Path): LifetimeNode | undefined {
+  cachedTree ??= buildLifetimeTree()
+  let node: LifetimeNode | undefined = cachedTree
+  for (const key of path) {
+    node = findChildForSegment(node, key)
+    if (!node) return undefined
+  }
+  return node
+}
+
+/**
+ * The stored table maps a lifetime (`0.21-0.25`, or `0.30-` if it has not ended) to the paths of its
+ * settings, separated by spaces.
+ */
+function buildLifetimeTree(): LifetimeNode {
+  return buildPathTree(
+    Object.entries(pathsByLifetime).flatMap(([lifetimeText, paths]) => {
+      const [first = '', last] = lifetimeText.split('-')
+      return paths.split(' ').map((path) => [path, { first, last: last || null }] as const)
+    }),
+  )
+}
+
+/** Lists the known settings at any depth inside the user's value. */
+function* listNestedSettings(
   parent: LifetimeNode,
   path: Path,
   value: Json | undefined,
 ): Generator<SettingLifetime> {
   if (typeof value !== 'object' || value === null) return
-  for (const [key, child] of Object.entries(value)) {
+  for (const [key, childValue] of Object.entries(value)) {
     const node = findChildForSegment(parent, key)
-    if (node?.data) yield { path: [...path, key], ...node.data }
-    if (node) yield* listNestedLifetimes(node, [...path, key], child)
+    if (!node) continue
+    if (node.data) yield { path: [...path, key], ...node.data }
+    yield* listNestedSettings(node, [...path, key], childValue)
   }
+}
+
+/** Finds the setting that was added last. Returns null if none is newer than the section around them. */
+function findNewestSetting(
+  settings: readonly SettingLifetime[],
+  firstMinorOfSection: string,
+): SettingLifetime | null {
+  const newerSettings = settings.filter((setting) => compareMinors(setting.first, firstMinorOfSection) > 0)
+  const settingsNewestFirst = newerSettings.toSorted((a, b) => compareMinors(b.first, a.first))
+  return settingsNewestFirst[0] ?? null
 }
 
 /** Says which versions have the setting: `integrations.kubeVirt exists only in 0.21 and later.` */
 export function describeVersions(setting: OtherVersions): string {
-  const { path, last, isTooNew, newest } = setting
-  if (!isTooNew && last !== null)
-    return t`${formatPath(path)} was removed in ${getNextMinor(last)}: it exists only in ${formatVersionRange(setting)}.`
-  return newest ? `${describeLifetime(setting)} ${describeLifetime(newest)}` : describeLifetime(setting)
+  const { path, last, isTooNew } = setting
+  const isRemoved = !isTooNew && last !== null
+  if (isRemoved)
+    return t`${formatPath(path)} was removed in ${getNextMinor(last)}: it exists only in ${formatLifetime(setting)}.`
+  if (!setting.newest) return describeLifetime(setting)
+  return `${describeLifetime(setting)} ${describeLifetime(setting.newest)}`
 }
 
-const describeLifetime = (setting: SettingLifetime): string =>
-  t`${formatPath(setting.path)} exists only in ${formatVersionRange(setting)}.`
+function describeLifetime(setting: SettingLifetime): string {
+  return t`${formatPath(setting.path)} exists only in ${formatLifetime(setting)}.`
+}
 
-/** Returns the first minor version with a setting, or the patch release that added it. */
-const findFirstRelease = ({ path, first }: SettingLifetime): string =>
-  patchSettings.find((setting) => setting.path === path.join('.'))?.since ?? first
-
-function formatVersionRange(setting: SettingLifetime): string {
-  const { last } = setting
-  const since = findFirstRelease(setting)
-  if (last === null) return t`${since} and later`
-  return since === last ? last : t`${since} to ${last}`
+function formatLifetime({ path, first, last }: SettingLifetime): string {
+  // If a patch version added the setting, the lifetime starts with that patch version.
+  const additionInPatch = patchSettings.find((setting) => setting.path === path.join('.'))
+  const firstVersion = additionInPatch?.since ?? first
+  if (last === null) return t`${firstVersion} and later`
+  return firstVersion === last ? last : t`${firstVersion} to ${last}`
 }

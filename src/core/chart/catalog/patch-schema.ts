@@ -5,62 +5,89 @@ import { getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { removedInPatch } from '../facts/patch-settings.ts'
 import type { Catalog } from './catalog.ts'
 
-// We store only the schema of each minor version's latest patch release. This file derives that of an earlier
-// one, so that we reject the same values as Helm.
+// We store only the schema of the latest patch version of each chart minor version. This file derives the
+// schema of an earlier patch version, so that we reject the same values as Helm.
 
-/** A setting that patch releases added to the schema. */
+/** A setting that a patch version has added to the schema. */
 interface AddedSetting {
   /** `*` stands for a free key, and `[]` for a list item. */
   readonly path: string
-  /** The first release with it, for each minor version that got it in a patch release. */
-  readonly since: readonly string[]
+  /** The patch version that added it, for each minor version that did not have it from the start. */
+  readonly addedInVersions: readonly string[]
 }
 
-/** `controlPlane.standalone.joinNode` shares this part of the schema, and so changes with it. */
-const registry = 'privateNodes.joinNode.containerd.registry'
+const registryPath = 'privateNodes.joinNode.containerd.registry'
 
 /**
- * Source: chart/values.schema.json at every tag of loft-sh/vcluster from v0.20.0 to v0.36.1. For releases
- * whose chart we have not seen, a rule reports the `patchSettings` instead.
+ * This table covers only the patch versions whose chart we have read. For later ones, a rule reports the new
+ * settings instead of the schema.
+ * Source: chart/values.schema.json at every tag of loft-sh/vcluster from v0.20.0 to v0.36.1.
  */
 const addedSettings: readonly AddedSetting[] = [
-  { path: `${registry}.mirrors.*.overridePath`, since: ['0.27.1'] },
-  { path: `${registry}.mirrors.*.hosts.[].overridePath`, since: ['0.27.1'] },
-  { path: `${registry}.auth`, since: ['0.27.1'] },
-  { path: 'snapshots.auto.storage.azure', since: ['0.33.2'] },
-  { path: 'experimental.virtualClusterKubeConfig.clientCAKey', since: ['0.33.3', '0.34.1'] },
+  // These three rows also affect `controlPlane.standalone.joinNode`, which shares their part of the schema.
+  { path: `${registryPath}.mirrors.*.overridePath`, addedInVersions: ['0.27.1'] },
+  { path: `${registryPath}.mirrors.*.hosts.[].overridePath`, addedInVersions: ['0.27.1'] },
+  { path: `${registryPath}.auth`, addedInVersions: ['0.27.1'] },
+  { path: 'snapshots.auto.storage.azure', addedInVersions: ['0.33.2'] },
+  { path: 'experimental.virtualClusterKubeConfig.clientCAKey', addedInVersions: ['0.33.3', '0.34.1'] },
 ]
 
-const wildcardKeywords: Readonly<Record<string, string>> = { '*': 'additionalProperties', '[]': 'items' }
-
-/** Finds the place in a schema that defines a setting, following references such as `#/$defs/2`. */
-function locateDefinition(schema: JsonObject, dottedPath: string): Path {
-  return dottedPath.split('.').reduce<Path>((place, segment) => {
-    const reference = getAtPath(schema, [...place, '$ref'])
-    const parent = typeof reference === 'string' ? reference.split('/').slice(1) : place
-    const keyword = wildcardKeywords[segment]
-    return keyword ? [...parent, keyword] : [...parent, 'properties', segment]
-  }, [])
+const schemaKeywordsByWildcard: Readonly<Record<string, string>> = {
+  '*': 'additionalProperties',
+  '[]': 'items',
 }
 
-/** Finds the release in a list that is a later patch release than the catalog's. */
-const findLaterPatch = ({ chartVersion }: Catalog, releases: readonly string[]): string | undefined =>
-  releases.find((release) => isLaterPatch(release, chartVersion))
-
-/** Finds the later patch release that adds a setting whose last key is `key`, if there is one. */
-export const findReleaseAddingKey = (catalog: Catalog, key: string): string | undefined =>
-  findLaterPatch(
-    catalog,
-    addedSettings.filter(({ path }) => path.endsWith(`.${key}`)).flatMap(({ since }) => since),
-  )
-
-/** Returns the schema of the catalog's exact release. It is the stored object if the two do not differ. */
+/**
+ * Returns the schema of the catalog's exact chart version. It is the stored object if the two do not differ.
+ */
 export const getReleaseSchema = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
+  // A chart that the user supplied brings its own schema.
   if (catalog.userChart) return catalog.schema
-  const schema = addedSettings
-    .filter(({ since }) => findLaterPatch(catalog, since))
-    .reduce((rest, { path }) => unsetAtPath(rest, locateDefinition(rest, path)), catalog.schema)
-  return findLaterPatch(catalog, removedInPatch.releases)
-    ? setAtPath(schema, locateDefinition(schema, removedInPatch.path), { type: 'boolean' })
-    : schema
+  const schema = omitSettingsAddedLater(catalog)
+  return restoreSettingRemovedLater(schema, catalog)
 })
+
+/**
+ * Finds the patch version after the catalog's own that adds a setting whose last key is `key`, if any does.
+ */
+export function findReleaseAddingKey(catalog: Catalog, key: string): string | undefined {
+  const settingsWithKey = addedSettings.filter(({ path }) => path.endsWith(`.${key}`))
+  const addingVersions = settingsWithKey.flatMap(({ addedInVersions }) => addedInVersions)
+  return findLaterPatchVersion(catalog, addingVersions)
+}
+
+function omitSettingsAddedLater(catalog: Catalog): JsonObject {
+  let { schema } = catalog
+  for (const { path, addedInVersions } of addedSettings) {
+    const isAddedLater = findLaterPatchVersion(catalog, addedInVersions) !== undefined
+    if (isAddedLater) schema = unsetAtPath(schema, locateDefinition(schema, path))
+  }
+  return schema
+}
+
+/** Patch versions have removed only one setting, which was a boolean. Earlier patches still accept it. */
+function restoreSettingRemovedLater(schema: JsonObject, catalog: Catalog): JsonObject {
+  const { path, releases: removedInVersions } = removedInPatch
+  const isRemovedLater = findLaterPatchVersion(catalog, removedInVersions) !== undefined
+  if (!isRemovedLater) return schema
+  return setAtPath(schema, locateDefinition(schema, path), { type: 'boolean' })
+}
+
+/** Finds the version in a list that has the catalog's minor version, and a higher patch number. */
+function findLaterPatchVersion({ chartVersion }: Catalog, versions: readonly string[]): string | undefined {
+  return versions.find((version) => isLaterPatch(version, chartVersion))
+}
+
+/**
+ * Returns the path within a schema at which a setting is defined, following references such as `#/$defs/2`.
+ */
+function locateDefinition(schema: JsonObject, dottedPath: string): Path {
+  let schemaPath: Path = []
+  for (const segment of dottedPath.split('.')) {
+    const reference = getAtPath(schema, [...schemaPath, '$ref'])
+    const parentPath: Path = typeof reference === 'string' ? reference.split('/').slice(1) : schemaPath
+    const wildcardKeyword = schemaKeywordsByWildcard[segment]
+    schemaPath = wildcardKeyword ? [...parentPath, wildcardKeyword] : [...parentPath, 'properties', segment]
+  }
+  return schemaPath
+}

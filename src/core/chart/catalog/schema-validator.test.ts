@@ -33,7 +33,7 @@ const references: Readonly<Record<string, JsonObject>> = {
 
 test.each(Object.entries(references))('follows references %s', (_name, schema) => {
   for (const isQuick of [true, false]) {
-    const validator = new SchemaValidator(schema, isQuick)
+    const validator = new SchemaValidator(schema, { stopsAtFirstError: isQuick })
     expect(validator.validate({ port: 1 })).toEqual([])
     expect(validator.validate({ port: 'one' }).map(({ keyword }) => keyword)).toContain('type')
   }

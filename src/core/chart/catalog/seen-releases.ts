@@ -1,14 +1,15 @@
 import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
 
-// Tells whether we have seen the chart of a release. If not, it is rendered with the templates of the
-// built-in release of its minor version, and its real manifests and images may differ.
+// Tells whether we have verified our templates against the real chart of a patch version. Any other patch
+// version is rendered like the built-in one of its minor version, so its real manifests and images may
+// differ.
 
 /**
- * For each minor version, the last of the patch releases that were all compared with each other, from `.0`
- * on. 0.37 is missing, because only its built-in release is known.
+ * The number 6 for `0.20` means that the charts from 0.20.0 to 0.20.6 are all verified. 0.37 is missing,
+ * because only its built-in patch version is.
  * Source: chart/ at each tag of loft-sh/vcluster.
  */
-const lastComparedPatches: Readonly<Record<string, number>> = {
+const lastVerifiedPatchByMinor: Readonly<Record<string, number>> = {
   '0.20': 6,
   '0.21': 6,
   '0.22': 6,
@@ -29,17 +30,18 @@ const lastComparedPatches: Readonly<Record<string, number>> = {
   '0.38': 0,
 }
 
-/** Matches a final release such as `0.31.1`, but not `0.31.1-rc.1`, and captures its patch number. */
-const finalRelease = /^\d+\.\d+\.(\d+)$/
+/** Matches a final version such as `0.31.1`, but not `0.31.1-rc.1`. */
+const finalVersionPattern = /^\d+\.\d+\.(?<patch>\d+)$/
 
 /**
- * Checks whether we have seen the chart of a catalog's release, so that its manifests and images are exact.
+ * Checks whether the manifests and images that we render are exactly those of the catalog's chart version.
  * That is always so for a chart package that the user supplied.
  */
 export function hasSeenChart(catalog: Catalog): boolean {
   const builtInVersion = getLatestPatchCatalog(catalog).chartVersion
   if (catalog.userChart || catalog.chartVersion === builtInVersion) return true
-  const patch = finalRelease.exec(catalog.chartVersion)?.[1]
-  const lastPatch = lastComparedPatches[catalog.minor]
-  return patch !== undefined && lastPatch !== undefined && Number(patch) <= lastPatch
+  const patchText = finalVersionPattern.exec(catalog.chartVersion)?.groups?.['patch']
+  const lastVerifiedPatch = lastVerifiedPatchByMinor[catalog.minor]
+  if (patchText === undefined || lastVerifiedPatch === undefined) return false
+  return Number(patchText) <= lastVerifiedPatch
 }

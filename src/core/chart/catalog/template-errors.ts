@@ -4,40 +4,50 @@ import { formatPath, getAtPath } from '../../text/values/tree.ts'
 
 // Turns the error of a chart template into a message that names the user's settings.
 
-/**
- * Finds overrides that can make templates fail: null for a section with defaults, and text that is itself a
- * template.
- */
-function findSuspectPaths(value: Json, path: Path = []): readonly Path[] {
-  if (value === null || (typeof value === 'string' && value.includes('{{'))) return [path]
-  if (Array.isArray(value)) return value.some((item) => findSuspectPaths(item).length > 0) ? [path] : []
-  if (!isObject(value)) return []
-  return Object.entries(value).flatMap(([key, child]) => findSuspectPaths(child, [...path, key]))
-}
-
-/**
- * If the error has a path, blames that setting, or the section above it that the user set to null. Otherwise
- * lists all suspects.
- */
-function findPossibleCauses(overrides: JsonObject, path: Path | undefined): readonly Path[] {
-  if (path === undefined || path.length === 0) return findSuspectPaths(overrides)
-  const nullIndex = path.findIndex((_, index) => getAtPath(overrides, path.slice(0, index + 1)) === null)
-  return [nullIndex < 0 ? path : path.slice(0, nullIndex + 1)]
-}
+const finalFullStopPattern = /[.\s]+$/
 
 /** Returns a message for a template error, and the paths of the overrides that can cause it. */
 export function explainTemplateError(
   overrides: JsonObject,
   error: { readonly message: string; readonly path?: Path | undefined },
 ): { readonly paths: readonly Path[]; readonly message: string } {
-  const paths = findPossibleCauses(overrides, error.path)
-  const [path] = paths
-  // The first line of the error, without its full stop.
-  const reason = (error.message.split('\n')[0] ?? '').replace(/[.\s]+$/, '')
-  if (!path) return { paths, message: t`Helm cannot render the chart: ${reason}.` }
-  const names = paths.map((suspectPath) => formatPath(suspectPath)).join(', ')
-  if (paths.length > 1) return { paths, message: t`Helm cannot render one of ${names}: ${reason}.` }
-  return getAtPath(overrides, path) === null
-    ? { paths, message: t`${names} is null, but the chart needs the settings in it.` }
-    : { paths, message: t`Helm cannot render ${names}: ${reason}.` }
+  const { path: errorPath = [] } = error
+  const paths =
+    errorPath.length > 0 ? [shortenToNullSection(overrides, errorPath)] : findNullsAndTemplates(overrides)
+  return { paths, message: describeError(overrides, paths, error.message) }
+}
+
+/**
+ * If the user set a section above the path to null, returns the path of that section, else the path itself.
+ */
+function shortenToNullSection(overrides: JsonObject, path: Path): Path {
+  for (let depth = 1; depth < path.length; depth++) {
+    const sectionPath = path.slice(0, depth)
+    if (getAtPath(overrides, sectionPath) === null) return sectionPath
+  }
+  return path
+}
+
+/**
+ * Finds the overrides that can make templates fail: null, which removes the chart defaults at its path, and
+ * text that is itself a template. For an item of a list, the result has the path of the list.
+ */
+function findNullsAndTemplates(value: Json, path: Path = []): readonly Path[] {
+  const isTemplate = typeof value === 'string' && value.includes('{{')
+  if (value === null || isTemplate) return [path]
+  if (Array.isArray(value)) return value.some((item) => findNullsAndTemplates(item).length > 0) ? [path] : []
+  if (!isObject(value)) return []
+  return Object.entries(value).flatMap(([key, child]) => findNullsAndTemplates(child, [...path, key]))
+}
+
+function describeError(overrides: JsonObject, suspectPaths: readonly Path[], helmMessage: string): string {
+  const [firstLine = ''] = helmMessage.split('\n')
+  const reason = firstLine.replace(finalFullStopPattern, '')
+  const [firstPath] = suspectPaths
+  if (!firstPath) return t`Helm cannot render the chart: ${reason}.`
+  const settingNames = suspectPaths.map((path) => formatPath(path)).join(', ')
+  if (suspectPaths.length > 1) return t`Helm cannot render one of ${settingNames}: ${reason}.`
+  if (getAtPath(overrides, firstPath) === null)
+    return t`${settingNames} is null, but the chart needs the settings in it.`
+  return t`Helm cannot render ${settingNames}: ${reason}.`
 }

@@ -1,150 +1,187 @@
 import type { LoadedChart } from '../render-config.ts'
 import { encodeBase64 } from '../../text/go/encodings.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { renderValues, type RenderedValues } from '../render-values.ts'
+import { renderValues, type RejectedValues, type RenderedValues } from '../render-values.ts'
 import type { Manifest } from '../render/chart.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 
 // Tests our renderer against the real Helm. A recorded case is a values file together with the output of
 // `helm template` for it.
 
-/** One recorded run of `helm template`. */
+/** One recorded run of `helm template`. The field names are those of the stored JSON. */
 export interface CorpusCase {
   readonly id: string
+  /** A label for the origin of the case, such as `recorded`. */
   readonly source: string
   readonly chartVersion: string
-  /** If present, its version is rendered instead of `chartVersion`. */
+  /** Some cases also store the version of the chart here. It then wins over `chartVersion`. */
   readonly chart?: { readonly version: string }
   readonly release: { readonly name: string; readonly namespace: string; readonly isUpgrade: boolean }
   readonly kubeVersion: string
-  /** Text of the values file. */
+  /** The text of the values file. */
   readonly values: string
-  /** Helm's result: the manifests (`docs`) and the config, or an error. */
-  readonly expect: {
-    readonly docs?: readonly Manifest[]
-    /** The decoded `config.yaml`; the Secret in `docs` contains the placeholder `@config`. */
-    readonly config?: string
-    readonly configHash?: string | null
-    readonly error?: string
-    readonly errorKind?: 'values' | 'schema' | 'fail' | 'render' | 'manifest'
-  }
+  readonly expect: RecordedResult
 }
 
-/**
- * One difference from Helm's output. `where` is a template file, `config`, `hash`, `order` or `error`, and
- * `what` describes the difference.
- */
+/** Helm has either rendered the manifests, which the first three fields describe, or failed with an error. */
+interface RecordedResult {
+  readonly docs?: readonly Manifest[]
+  /** The text of vCluster's `config.yaml`. The Secret in `docs` has a placeholder instead. */
+  readonly config?: string
+  /** The hash of `config.yaml` in an annotation of the control plane's pods. */
+  readonly configHash?: string | null
+  readonly error?: string
+  readonly errorKind?:
+    | 'values' // The values file is not valid YAML.
+    | 'schema' // The values violate the schema of the chart.
+    | 'fail' // A template has called `fail` or `required`.
+    | 'render' // A template has failed for another reason.
+    | 'manifest' // The output of a template is not a valid manifest.
+}
+
+/** One difference from Helm's output. */
 export interface CaseDifference {
+  /** The path of a template file, or one of `config`, `hash`, `order` and `error`. */
   readonly where: string
   readonly what: string
 }
 
+const configYamlPlaceholder = '@config'
+
 /**
- * Renders a recorded case and compares the result with Helm's. With `template`, only the objects of that file
- * are compared.
+ * Renders a recorded case and compares the result with Helm's.
+ * @param templateFileName limits the comparison to the manifests of one template, such as `service.yaml`
  */
-export function compareCase(version: LoadedChart, record: CorpusCase, template?: string): CaseDifference[] {
-  const result = renderValues(version, {
-    text: record.values,
-    release: record.release,
-    kubeVersion: record.kubeVersion,
-    chartVersion: record.chart?.version ?? record.chartVersion,
+export function compareCase(
+  chart: LoadedChart,
+  recordedCase: CorpusCase,
+  templateFileName?: string,
+): CaseDifference[] {
+  const ourResult = renderValues(chart, {
+    text: recordedCase.values,
+    release: recordedCase.release,
+    kubeVersion: recordedCase.kubeVersion,
+    chartVersion: recordedCase.chart?.version ?? recordedCase.chartVersion,
   })
-  const { expect } = record
-  if (!result.ok) {
-    if (expect.errorKind === result.kind) return []
-    return [
-      {
-        where: 'error',
-        what: `we say ${result.kind}: ${result.message}; Helm: ${expect.errorKind ?? 'renders'} ${expect.error ?? ''}`,
-      },
-    ]
+  const helmResult = recordedCase.expect
+  if (!ourResult.ok) return compareRejection(ourResult, helmResult)
+  if (!helmResult.docs) {
+    return [{ where: 'error', what: `we render; Helm: ${helmResult.errorKind}: ${helmResult.error}` }]
   }
-  if (!expect.docs) return [{ where: 'error', what: `we render; Helm: ${expect.errorKind}: ${expect.error}` }]
-  const source = template && `templates/${template}`
-  const expected = expect.docs
-    .filter((doc) => !source || doc.source === source)
-    .map((doc) => insertConfig(doc, result.config))
-  const actual = result.manifests.filter((doc) => !source || doc.source === source)
-  const differences = compareDocs(actual, expected)
-  return template ? differences : [...differences, ...compareConfig(result, expect)]
+  const ourManifests = ourResult.manifests
+  const helmManifests = helmResult.docs.map((manifest) => insertConfigYaml(manifest, ourResult.config))
+  if (templateFileName) {
+    const isFromTemplate = (manifest: Manifest): boolean =>
+      manifest.source === `templates/${templateFileName}`
+    return compareManifests(ourManifests.filter(isFromTemplate), helmManifests.filter(isFromTemplate))
+  }
+  return [...compareManifests(ourManifests, helmManifests), ...compareConfigYaml(ourResult, helmResult)]
+}
+
+/** Only the kind of the error must match, and not its wording. */
+function compareRejection(ourResult: RejectedValues, helmResult: RecordedResult): CaseDifference[] {
+  if (helmResult.errorKind === ourResult.kind) return []
+  const helmOutcome = `${helmResult.errorKind ?? 'renders'} ${helmResult.error ?? ''}`
+  return [{ where: 'error', what: `we say ${ourResult.kind}: ${ourResult.message}; Helm: ${helmOutcome}` }]
 }
 
 /**
- * Replaces the Secret's placeholder with the rendered text, so that only `compareConfig` reports a difference
- * in it.
+ * Replaces the placeholder in Helm's Secret with our own text, so that only `compareConfigYaml` reports a
+ * difference in it.
  */
-function insertConfig(doc: Manifest, config: string): Manifest {
-  const data = doc.object?.['data'] as JsonObject | undefined
-  if (!doc.object || data?.['config.yaml'] !== '@config') return doc
-  return { ...doc, object: { ...doc.object, data: { ...data, 'config.yaml': encodeBase64(config) } } }
+function insertConfigYaml(manifest: Manifest, configYaml: string): Manifest {
+  const { object } = manifest
+  const data = object?.['data'] as JsonObject | undefined
+  if (!object || data?.['config.yaml'] !== configYamlPlaceholder) return manifest
+  return { ...manifest, object: { ...object, data: { ...data, 'config.yaml': encodeBase64(configYaml) } } }
 }
 
-function compareConfig(result: RenderedValues, expect: CorpusCase['expect']): CaseDifference[] {
+function compareConfigYaml(ourResult: RenderedValues, helmResult: RecordedResult): CaseDifference[] {
   const differences: CaseDifference[] = []
-  if (result.config !== expect.config)
+  if (ourResult.config !== helmResult.config) {
     differences.push({
       where: 'config',
-      what: describeFirstDifferentLine(result.config, expect.config ?? ''),
+      what: describeFirstDifferentLine(ourResult.config, helmResult.config ?? ''),
     })
-  if (result.configHash !== expect.configHash)
-    differences.push({ where: 'hash', what: `we have ${result.configHash}, Helm ${expect.configHash}` })
-  return differences
-}
-
-function describeFirstDifferentLine(actual: string, expected: string): string {
-  const actualLines = actual.split('\n')
-  const expectedLines = expected.split('\n')
-  const line = expectedLines.findIndex((text, index) => text !== actualLines[index])
-  const lineIndex = line < 0 ? expectedLines.length : line
-  return `line ${lineIndex + 1}: we have ${JSON.stringify(actualLines[lineIndex])}, Helm ${JSON.stringify(expectedLines[lineIndex])}`
-}
-
-function identifyManifest({ source, object }: Manifest): string {
-  const name = getAtPath(object, ['metadata', 'name'])
-  return `${source} ${JSON.stringify(object?.['kind'])} ${JSON.stringify(name)}`
-}
-
-function compareDocs(actual: readonly Manifest[], expected: readonly Manifest[]): CaseDifference[] {
-  const actualKeys = actual.map(identifyManifest)
-  const expectedKeys = expected.map(identifyManifest)
-  const isSameOrder = actualKeys.join('\n') === expectedKeys.join('\n')
-  const differences: CaseDifference[] = []
-  for (const [index, doc] of expected.entries()) {
-    const key = expectedKeys[index] ?? ''
-    const actualDoc = actual[isSameOrder ? index : actualKeys.indexOf(key)]
-    const description = actualDoc
-      ? describeFirstJsonDifference(actualDoc.object, doc.object, '')
-      : `missing ${key}`
-    if (description)
-      differences.push({ where: doc.source, what: actualDoc ? `${key} ${description}` : description })
   }
-  for (const [index, doc] of actual.entries())
-    if (!expectedKeys.includes(actualKeys[index] ?? ''))
-      differences.push({ where: doc.source, what: `not in Helm's output: ${actualKeys[index]}` })
-  if (differences.length === 0 && !isSameOrder)
-    differences.push({ where: 'order', what: actualKeys.join(', ') })
+  if (ourResult.configHash !== helmResult.configHash) {
+    differences.push({
+      where: 'hash',
+      what: `we have ${ourResult.configHash}, Helm ${helmResult.configHash}`,
+    })
+  }
   return differences
+}
+
+function describeFirstDifferentLine(ourText: string, helmText: string): string {
+  const ourLines = ourText.split('\n')
+  const helmLines = helmText.split('\n')
+  let lineIndex = 0
+  while (lineIndex < helmLines.length && helmLines[lineIndex] === ourLines[lineIndex]) lineIndex++
+  return `line ${lineIndex + 1}: we have ${JSON.stringify(ourLines[lineIndex])}, Helm ${JSON.stringify(helmLines[lineIndex])}`
+}
+
+/**
+ * Reports manifests that are missing, different or surplus. If there are none, it reports a different order.
+ */
+function compareManifests(
+  ourManifests: readonly Manifest[],
+  helmManifests: readonly Manifest[],
+): CaseDifference[] {
+  const ourIds = ourManifests.map(formatManifestId)
+  const helmIds = helmManifests.map(formatManifestId)
+  const isSameOrder = ourIds.join('\n') === helmIds.join('\n')
+  const differences: CaseDifference[] = []
+  for (const [helmIndex, helmManifest] of helmManifests.entries()) {
+    // Pairing by position is preferred, because it also works if two manifests have the same ID.
+    const ourIndex = isSameOrder ? helmIndex : ourIds.indexOf(formatManifestId(helmManifest))
+    const description = describeManifestDifference(ourManifests[ourIndex], helmManifest)
+    if (description) differences.push({ where: helmManifest.source, what: description })
+  }
+  for (const ourManifest of ourManifests) {
+    const id = formatManifestId(ourManifest)
+    if (!helmIds.includes(id))
+      differences.push({ where: ourManifest.source, what: `not in Helm's output: ${id}` })
+  }
+  const differsOnlyInOrder = differences.length === 0 && !isSameOrder
+  return differsOnlyInOrder ? [{ where: 'order', what: ourIds.join(', ') }] : differences
+}
+
+/** Returns null if the two manifests are equal. */
+function describeManifestDifference(
+  ourManifest: Manifest | undefined,
+  helmManifest: Manifest,
+): string | null {
+  const id = formatManifestId(helmManifest)
+  if (!ourManifest) return `missing ${id}`
+  const jsonDifference = describeFirstJsonDifference(ourManifest.object, helmManifest.object, '')
+  return jsonDifference === null ? null : `${id} ${jsonDifference}`
+}
+
+/** Returns a text such as `templates/service.yaml "Service" "team-a"`. */
+function formatManifestId({ source: templatePath, object }: Manifest): string {
+  const name = getAtPath(object, ['metadata', 'name'])
+  return `${templatePath} ${JSON.stringify(object?.['kind'])} ${JSON.stringify(name)}`
 }
 
 /**
  * Describes the first path at which two JSON trees differ, with both values. Returns null if they are equal.
  */
 export function describeFirstJsonDifference(
-  actual: Json | undefined,
-  expected: Json | undefined,
+  ourValue: Json | undefined,
+  helmValue: Json | undefined,
   path: string,
 ): string | null {
-  if (Object.is(actual, expected)) return null
+  if (Object.is(ourValue, helmValue)) return null
   const areBothContainers =
-    typeof actual === 'object' && typeof expected === 'object' && actual !== null && expected !== null
-  if (!areBothContainers || Array.isArray(actual) !== Array.isArray(expected))
-    return `${path}: we have ${JSON.stringify(actual)}, Helm ${JSON.stringify(expected)}`
-  const keys = new Set([...Object.keys(expected as object), ...Object.keys(actual as object)])
+    typeof ourValue === 'object' && typeof helmValue === 'object' && ourValue !== null && helmValue !== null
+  if (!areBothContainers || Array.isArray(ourValue) !== Array.isArray(helmValue))
+    return `${path}: we have ${JSON.stringify(ourValue)}, Helm ${JSON.stringify(helmValue)}`
+  const keys = new Set([...Object.keys(helmValue as object), ...Object.keys(ourValue as object)])
   for (const key of keys) {
     const difference = describeFirstJsonDifference(
-      (actual as JsonObject)[key],
-      (expected as JsonObject)[key],
+      (ourValue as JsonObject)[key],
+      (helmValue as JsonObject)[key],
       `${path}/${key}`,
     )
     if (difference) return difference

@@ -1,11 +1,7 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import {
-  explainErrors,
-  getThoroughValidator,
-  type HelmRejection,
-  rejectUnreadable,
-} from '../catalog/validate.ts'
+import { getThoroughValidator, type HelmRejection, rejectUnreadable } from '../catalog/validate.ts'
 import type { PackedChart } from './chart.ts'
+import { explainErrors } from '../catalog/explain-schema-errors.ts'
 
 // Validates the effective values of a chart package as Helm does: the chart's schema applies to all of them,
 // and the schema of each subchart to that subchart's section.

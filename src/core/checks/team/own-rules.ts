@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
-import { explainErrors } from '../../chart/catalog/validate.ts'
 import type { Edit } from '../../config.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
@@ -10,6 +9,7 @@ import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { parseValuesPath } from '../../text/values/read-path.ts'
 import { formatPath, getAtPath, isPathPrefix, read } from '../../text/values/tree.ts'
 import type { TeamRule } from './team.ts'
+import { explainErrors } from '../../chart/catalog/explain-schema-errors.ts'
 
 // A team writes its own rules as JSON Schemas for the values or for the rendered objects. This file converts
 // them to the same form as the built-in rules.
@@ -205,13 +205,12 @@ function createViolationFinder(
 ): ViolationFinder {
   const rootSchema = isObject(schema) ? schema : { allOf: [schema ?? true] }
   const schemaSize = countNodes(rootSchema)
-  const stopsAtFirstError = false
   let validator: SchemaValidator | null = null
   return (value) => {
     const stepCount = schemaSize * countNodes(value)
     if (stepCount > budget.remainingSteps) return null
     budget.remainingSteps -= stepCount
-    validator ??= new SchemaValidator(rootSchema, stopsAtFirstError)
+    validator ??= new SchemaValidator(rootSchema, { stopsAtFirstError: false })
     // The type of the validator is narrower than what it accepts.
     return listViolationPaths(validator, rootSchema, value as JsonObject)
   }

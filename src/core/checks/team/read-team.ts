@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { findSimilarName } from '../../chart/catalog/fields.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
-import { explainErrors, type HelmRejection } from '../../chart/catalog/validate.ts'
+import { type HelmRejection } from '../../chart/catalog/validate.ts'
 import { Regex } from '../../text/go/regex/regex.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
@@ -17,6 +17,7 @@ import { unusedAcceptRuleId } from './comments.ts'
 import { fileRuleIds } from './file-rules.ts'
 import type { Team, TeamRule } from './team.ts'
 import schema from './team.schema.json'
+import { explainErrors } from '../../chart/catalog/explain-schema-errors.ts'
 
 // Parses and validates `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities and
 // accepted findings.
@@ -72,8 +73,7 @@ function locateProblems(problems: readonly ProblemAtPath[], text: string): reado
 }
 
 function findSchemaProblems(content: JsonObject): readonly ProblemAtPath[] {
-  const stopsAtFirstError = false
-  validator ??= new SchemaValidator(schema, stopsAtFirstError)
+  validator ??= new SchemaValidator(schema, { stopsAtFirstError: false })
   return explainErrors(schema, content, validator.validate(content)).map(clarifyDateMessage)
 }
 

@@ -76,8 +76,8 @@ function indexReplacements(): Readonly<Record<string, string>> {
   }
   for (const move of movedSettings) {
     // A moved setting can have several new paths, or none.
-    const [firstNewPath] = move.to
-    if (firstNewPath) replacements[move.from.join('.')] = firstNewPath.join('.')
+    const [firstNewPath] = move.successorPaths
+    if (firstNewPath) replacements[move.oldPath.join('.')] = firstNewPath.join('.')
   }
   return replacements
 }

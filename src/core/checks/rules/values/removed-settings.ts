@@ -17,7 +17,7 @@ interface RemovedSetting {
 
 /** Several moves can start at the same path. The last of them tells when it was removed. */
 const removalMinorsByDottedPath: ReadonlyMap<string, number> = new Map(
-  movedSettings.map((move) => [move.from.join('.'), move.removedInMinor]),
+  movedSettings.map((move) => [move.oldPath.join('.'), move.removedInMinor]),
 )
 
 // Data for the examples of the rule.

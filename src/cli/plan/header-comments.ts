@@ -1,0 +1,82 @@
+import { dropHeaderVersion, getHeaderVersion, isHeaderBehind } from '../../core/exchange/import/index.ts'
+import type { ChangeInput } from './options.ts'
+import type { PlanSide } from './sides.ts'
+
+// A values file from the wizard starts with a comment that gives its chart version, release name and
+// namespace. That header comment may be outdated, so this file decides when `plan` believes it.
+
+/** The chart versions that a plan takes from header comments: the running one and the new one. */
+export type HeaderVersions = Readonly<{ from?: string; to?: string }>
+
+interface ResolvedSides {
+  readonly runningSide: PlanSide
+  readonly newSide: PlanSide
+  readonly versionsFromComments: HeaderVersions
+}
+
+/**
+ * Removes from both sides what their header comments say, wherever better information exists.
+ * @param options the options of the command, including the defaults of the team
+ */
+export function resolveHeaders(
+  options: ChangeInput,
+  runningSideAsRead: PlanSide,
+  newSideAsRead: PlanSide,
+): ResolvedSides {
+  const runningSide = overruleRunningHeader(runningSideAsRead, options)
+  const runningVersion =
+    options.fromChart ?? runningSide.exactChartVersion ?? runningSide.declaredChart?.minor
+
+  // The header of the new file asks for an upgrade only if it has changed, and never for a downgrade.
+  const hasChartOption = options.chart !== undefined
+  const isHeaderUnchanged = getHeaderVersion(newSideAsRead) === getHeaderVersion(runningSideAsRead)
+  const wouldDowngrade = runningVersion !== undefined && isHeaderBehind(newSideAsRead, runningVersion)
+  const shouldIgnoreNewHeader = hasChartOption || isHeaderUnchanged || wouldDowngrade
+  const newSide = shouldIgnoreNewHeader ? dropHeaderVersion(newSideAsRead) : newSideAsRead
+
+  return { runningSide, newSide, versionsFromComments: collectHeaderVersions(runningSide, newSide) }
+}
+
+/** Lets `--name`, `--namespace` and `--from-chart` win over the header comment of the running side. */
+function overruleRunningHeader(runningSide: PlanSide, options: ChangeInput): PlanSide {
+  // A plain values file without an installer can have its names only from the header comment.
+  const isPlainValuesFile = runningSide.kind === 'values' && runningSide.installer === null
+  const namedSide = isPlainValuesFile ? applyNameOptions(runningSide, options) : runningSide
+  return options.fromChart === undefined ? namedSide : dropHeaderVersion(namedSide)
+}
+
+function applyNameOptions(side: PlanSide, options: ChangeInput): PlanSide {
+  const { name = side.release.name, namespace = side.release.namespace } = options
+  const release: { name?: string; namespace?: string } = {}
+  if (name) release.name = name
+  if (namespace) release.namespace = namespace
+  return { ...side, release }
+}
+
+function collectHeaderVersions(runningSide: PlanSide, newSide: PlanSide): HeaderVersions {
+  const runningVersion = getHeaderVersion(runningSide)
+  const newVersion = getHeaderVersion(newSide)
+  const versions: { from?: string; to?: string } = {}
+  if (runningVersion) versions.from = runningVersion
+  if (newVersion) versions.to = newVersion
+  return versions
+}
+
+/** Says which versions are taken from header comments, each with the option that sets it. */
+export function describeHeaderVersions({
+  from: runningVersion,
+  to: newVersion,
+}: HeaderVersions): readonly string[] {
+  const sentences: string[] = []
+  if (runningVersion) {
+    sentences.push(
+      `The running version ${runningVersion} is taken from the header comment, which may be outdated. This plan is wrong for any other. Set it with --from-chart.`,
+    )
+  }
+  if (newVersion) {
+    sentences.push(
+      `The new version ${newVersion} is taken from the header comment of the new file. Set another with --chart.`,
+    )
+  }
+  return sentences
+}

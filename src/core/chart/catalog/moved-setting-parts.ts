@@ -1,0 +1,133 @@
+import { asMap, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
+import type { Catalog } from './catalog.ts'
+import { convertApiServerTag, convertSecondsToDuration } from './convert-old-values.ts'
+
+// Some sections of older charts did not move as a whole, but key by key. The functions here list the parts of
+// such a section, each with its new path. A key that no part mentions cannot be migrated.
+
+/** Converts a value to its new format. It returns undefined if the value has no equivalent. */
+export type OldValueConverter = (value: Json, catalog: Catalog) => Json | undefined
+
+/**
+ * What happens to one part of an old setting. `subpath` starts at that setting, so an empty one means the
+ * whole setting.
+ */
+export type MovedSettingPart =
+  | {
+      readonly action: 'move'
+      readonly subpath: Path
+      /** This path starts at the top level of the values. */
+      readonly newPath: Path
+      readonly convert?: OldValueConverter | undefined
+    }
+  /** The newer chart does not need this part, so removing it loses nothing. */
+  | { readonly action: 'discard'; readonly subpath: Path }
+
+const k8sPath = 'controlPlane.distro.k8s'
+
+/** Matches the registry and the repositories of Kubernetes itself: `registry.k8s.io`, `kube-apiserver`. */
+const officialImagePattern = /^(?:registry\.k8s\.io|kube-[a-z-]+)$/
+
+/**
+ * In 0.24, `experimental.sleepMode` became `sleepMode`, and the wake-up schedule moved out of `autoSleep`.
+ */
+export function listPartsForSleepMode(): readonly MovedSettingPart[] {
+  return [
+    moveKey('enabled', 'sleepMode.enabled'),
+    moveKey('timeZone', 'sleepMode.timeZone'),
+    moveKey('autoSleep.afterInactivity', 'sleepMode.autoSleep.afterInactivity'),
+    moveKey('autoSleep.schedule', 'sleepMode.autoSleep.schedule'),
+    moveKey('autoSleep.exclude', 'sleepMode.autoSleep.exclude'),
+    moveKey('autoSleep.wakeup', 'sleepMode.autoWakeup'),
+  ]
+}
+
+/**
+ * In 0.32, `sleepMode` became `sleep.auto`, which has no `enabled`. So an old section can only be migrated if
+ * it is enabled, and has another key to carry over.
+ */
+export function listPartsForSleepAuto(sleepMode: Json): readonly MovedSettingPart[] {
+  const isEnabled = read.isTrue(sleepMode, ['enabled'])
+  const hasKeysBesidesEnabled = Object.keys(asMap(sleepMode)).length > 1
+  if (!isEnabled || !hasKeysBesidesEnabled) return []
+  return [
+    discardKey('enabled'),
+    moveKey('autoSleep.afterInactivity', 'sleep.auto.afterInactivity'),
+    moveKey('autoSleep.schedule', 'sleep.auto.schedule'),
+    moveKey('timeZone', 'sleep.auto.timezone'),
+    moveKey('autoSleep.exclude', 'sleep.auto.exclude'),
+    moveKey('autoSleep.wakeup', 'sleep.auto.wakeup'),
+    moveKey('autoWakeup', 'sleep.auto.wakeup'),
+  ]
+}
+
+/** In 0.32, `external.platform` was split into 4 sections, and snapshots lost their `enabled`. */
+export function listExternalPlatformParts(platform: Json): readonly MovedSettingPart[] {
+  const parts = [
+    moveKey('apiKey', 'platform.apiKey'),
+    moveKey('project', 'platform.project'),
+    moveKey('autoSleep.afterInactivity', 'sleep.auto.afterInactivity', convertSecondsToDuration),
+    moveKey('autoSleep.schedule', 'sleep.auto.schedule'),
+    moveKey('autoSleep.timezone', 'sleep.auto.timezone'),
+    moveKey('autoSleep.autoWakeup', 'sleep.auto.wakeup'),
+    moveKey('autoDelete.afterInactivity', 'deletion.auto.afterInactivity', convertSecondsToDuration),
+  ]
+  const areSnapshotsEnabled = read.isTrue(platform, ['autoSnapshot', 'enabled'])
+  if (!areSnapshotsEnabled) return parts
+  const snapshotKeys = ['schedule', 'timezone', 'retention', 'storage', 'volumes']
+  const snapshotParts = snapshotKeys.map((key) => moveKey(`autoSnapshot.${key}`, `snapshots.auto.${key}`))
+  return [...parts, discardKey('autoSnapshot.enabled'), ...snapshotParts]
+}
+
+/** In 0.25, the image of the API server became the one image for all components of Kubernetes. */
+export function listApiServerImageParts(image: Json): readonly MovedSettingPart[] {
+  return [...discardOfficialImageKeys(image), moveKey('tag', `${k8sPath}.image.tag`, convertApiServerTag)]
+}
+
+/** The image of the controller manager or scheduler can be discarded if it has the tag of the API server. */
+export function listComponentImageParts(image: Json, overrides: JsonObject): readonly MovedSettingPart[] {
+  const apiServerTag = getAtPath(overrides, splitDottedPath(`${k8sPath}.apiServer.image.tag`))
+  if (!isSameJson(getAtPath(image, ['tag']), apiServerTag)) return []
+  return [...discardOfficialImageKeys(image), discardKey('tag')]
+}
+
+/** The pull policy of the controller manager or scheduler can be discarded if the API server has the same. */
+export function listComponentPullPolicyParts(
+  pullPolicy: Json,
+  overrides: JsonObject,
+): readonly MovedSettingPart[] {
+  const apiServerPolicy = getAtPath(overrides, splitDottedPath(`${k8sPath}.apiServer.imagePullPolicy`))
+  return isSameJson(pullPolicy, apiServerPolicy) ? [{ action: 'discard', subpath: [] }] : []
+}
+
+/** In 0.29, the cluster stores of External Secrets moved below `fromHost`, and got a standard selector. */
+export function listClusterStoreParts(): readonly MovedSettingPart[] {
+  const newSectionPath = 'integrations.externalSecrets.sync.fromHost.clusterStores'
+  return [
+    moveKey('enabled', `${newSectionPath}.enabled`),
+    moveKey('selector.labels', `${newSectionPath}.selector.matchLabels`),
+  ]
+}
+
+/**
+ * In 0.36, `rbac.enableVolumeSnapshotRules` was removed. Only `enabled: auto` can be discarded without loss.
+ */
+export function listSnapshotRulesParts(snapshotRules: Json): readonly MovedSettingPart[] {
+  return getAtPath(snapshotRules, ['enabled']) === 'auto' ? [discardKey('enabled')] : []
+}
+
+function discardOfficialImageKeys(image: Json): readonly MovedSettingPart[] {
+  const officialKeys = ['registry', 'repository'].filter((key) =>
+    officialImagePattern.test(read.string(image, [key])),
+  )
+  return officialKeys.map(discardKey)
+}
+
+function moveKey(subpath: string, newPath: string, convert?: OldValueConverter): MovedSettingPart {
+  return { action: 'move', subpath: splitDottedPath(subpath), newPath: splitDottedPath(newPath), convert }
+}
+
+function discardKey(subpath: string): MovedSettingPart {
+  return { action: 'discard', subpath: splitDottedPath(subpath) }
+}

@@ -1,0 +1,120 @@
+import { format as libraryFormatChecks } from '@cfworker/json-schema'
+import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { isPatternSafeInJavaScript, matchesGoPattern } from './schema-patterns.ts'
+
+// Prepares a JSON schema for the validation library. The library would match patterns with JavaScript's
+// engine, but Helm uses Go's. So each `pattern` becomes a `format`, for which the library lets us supply the
+// check.
+
+type EditableSchema = Record<string, Json>
+
+/**
+ * A subschema whose `patternProperties` JavaScript must not match. They are replaced before each validation.
+ */
+export interface KeyPatternSubschema {
+  readonly subschema: EditableSchema
+  readonly originalSchemasByPattern: JsonObject
+}
+
+interface PreparedSchema {
+  /** This is a copy, because the library changes its input. */
+  readonly schema: JsonObject
+  readonly keyPatternSubschemas: readonly KeyPatternSubschema[]
+  /** Whether every `$ref` simply names a definition of this schema. */
+  readonly hasOnlyLocalReferences: boolean
+}
+
+/** The state while a schema is copied. */
+interface Preparation {
+  readonly rootSchema: JsonObject
+  readonly shouldCheckFormats: boolean
+  readonly keyPatternSubschemas: KeyPatternSubschema[]
+  hasOnlyLocalReferences: boolean
+}
+
+/** The value of these keywords maps names, which are not keywords, to subschemas. */
+const keywordsWithNamedSubschemas = new Set([
+  'properties',
+  'patternProperties',
+  '$defs',
+  'definitions',
+  'dependentSchemas',
+  'dependencies',
+])
+
+/** The value of these keywords is plain data, and not a schema. */
+const keywordsWithData = new Set(['const', 'enum', 'default', 'examples'])
+
+/** Matches `#/$defs/Name`, which is the only kind of reference that the charts of vCluster use. */
+const localReferencePattern = /^#\/(?:\$defs|definitions)\/[\w.-]+$/
+
+/** Without `shouldCheckFormats`, the formats that the schema itself declares are removed. */
+export function prepareSchemaForLibrary(
+  rootSchema: JsonObject,
+  { shouldCheckFormats }: { readonly shouldCheckFormats: boolean },
+): PreparedSchema {
+  const preparation: Preparation = {
+    rootSchema,
+    shouldCheckFormats,
+    keyPatternSubschemas: [],
+    hasOnlyLocalReferences: true,
+  }
+  const schema = copySchema(rootSchema, preparation) as JsonObject
+  const { keyPatternSubschemas, hasOnlyLocalReferences } = preparation
+  return { schema, keyPatternSubschemas, hasOnlyLocalReferences }
+}
+
+/** Copies a schema or a list of schemas, and records in `preparation` what it finds on the way. */
+function copySchema(schema: Json, preparation: Preparation): Json {
+  if (Array.isArray(schema)) return schema.map((item: Json) => copySchema(item, preparation))
+  if (!isObject(schema)) return schema
+  if (needsReferenceResolution(schema, preparation.rootSchema)) preparation.hasOnlyLocalReferences = false
+
+  const { pattern, format, ...otherKeywords } = schema
+  const copy: EditableSchema = Object.fromEntries(
+    Object.entries(otherKeywords).map(([keyword, value]) => [
+      keyword,
+      copyKeywordValue(keyword, value, preparation),
+    ]),
+  )
+  recordUnsafeKeyPatterns(copy, preparation)
+  if (format !== undefined && preparation.shouldCheckFormats) copy['format'] = format
+  return typeof pattern === 'string' ? addPatternAsFormat(copy, pattern) : copy
+}
+
+function needsReferenceResolution(schema: JsonObject, rootSchema: JsonObject): boolean {
+  const { $ref: reference } = schema
+  const isSubschemaWithId = schema !== rootSchema && ('$id' in schema || 'id' in schema)
+  const hasOtherKindOfReference = typeof reference === 'string' && !localReferencePattern.test(reference)
+  return isSubschemaWithId || hasOtherKindOfReference || '$recursiveRef' in schema
+}
+
+function copyKeywordValue(keyword: string, value: Json, preparation: Preparation): Json {
+  if (keywordsWithData.has(keyword)) return value
+  if (keywordsWithNamedSubschemas.has(keyword) && isObject(value)) {
+    return Object.fromEntries(
+      Object.entries(value).map(([name, subschema]) => [name, copySchema(subschema, preparation)]),
+    )
+  }
+  return copySchema(value, preparation)
+}
+
+function recordUnsafeKeyPatterns(subschema: EditableSchema, preparation: Preparation): void {
+  const schemasByPattern = subschema['patternProperties']
+  if (!isObject(schemasByPattern)) return
+  const areAllPatternsSafe = Object.keys(schemasByPattern).every(isPatternSafeInJavaScript)
+  if (areAllPatternsSafe) return
+  preparation.keyPatternSubschemas.push({ subschema, originalSchemasByPattern: schemasByPattern })
+}
+
+/**
+ * Registers the pattern in the library's global table of formats, and makes the subschema use it. A subschema
+ * can have only one format, so a second one needs an `allOf`.
+ */
+function addPatternAsFormat(subschema: EditableSchema, pattern: string): Json {
+  const formatName = `pattern ${pattern}`
+  libraryFormatChecks[formatName] = (text) => matchesGoPattern(pattern, text)
+  if (subschema['format'] !== undefined) return { allOf: [subschema, { format: formatName }] }
+  subschema['format'] = formatName
+  return subschema
+}

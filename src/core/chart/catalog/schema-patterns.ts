@@ -1,0 +1,53 @@
+import { Regex } from '../../text/go/regex/regex.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
+import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
+
+// Matches the patterns of a JSON schema as Helm does: with Go's syntax, and in a time proportional to the
+// text. JavaScript's own engine needs minutes for some patterns.
+
+/** This limit is enough for a values file of 1 MiB, and is reached in less than a second. */
+const workLimits = { ...defaultRenderLimits, steps: 5_000_000 }
+
+/**
+ * The work that the patterns of the current validation may still do. It is global because the validation
+ * library calls the matching functions from a global table, without any context.
+ */
+let workBudget = new WorkBudget(workLimits)
+
+const maxSimplePatternLength = 99
+
+/** The syntax for one character in a pattern: a literal, an escaped dot, or a class such as `[a-z]`. */
+const characterSyntax = String.raw`(?:[^\\*+?{}()|[\]]|\\\.|\[\^?[\w.-]+\])`
+/** The syntax for a repetition: `*` or `+`, but not after the anchors `^` and `$`. */
+const repetitionSyntax = '(?<![$^])[*+]'
+/** Matches a pattern of single characters with at most one repetition: `.*`, `^x-`, `^[a-z]+$`. */
+const simplePatternSyntax = new RegExp(`^${characterSyntax}*(?:${repetitionSyntax})?${characterSyntax}*$`)
+
+/**
+ * Checks a single text against the pattern of a setting. If the pattern is invalid or takes too much work,
+ * the text is accepted here, and the validation of the whole values file reports the problem.
+ */
+export function fitsPattern(pattern: string, text: string): boolean {
+  resetPatternWorkBudget()
+  try {
+    return matchesGoPattern(pattern, text)
+  } catch (error) {
+    if (error instanceof HelmError) return true
+    throw error
+  }
+}
+
+/** Call this at the start of each validation, whose patterns then share one budget. */
+export function resetPatternWorkBudget(): void {
+  workBudget = new WorkBudget(workLimits)
+}
+
+/** @throws HelmError if Go cannot parse the pattern, or if the budget is used up */
+export function matchesGoPattern(pattern: string, text: string): boolean {
+  return new Regex(pattern, (steps) => workBudget.chargeSteps(steps)).matches(text)
+}
+
+/** Checks whether a pattern is so simple that JavaScript matches it quickly, and just as Go does. */
+export function isPatternSafeInJavaScript(pattern: string): boolean {
+  return pattern.length <= maxSimplePatternLength && simplePatternSyntax.test(pattern)
+}
