@@ -70,9 +70,7 @@ function isRenderedByChart(path: Path): boolean {
  */
 function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
   const { catalog } = input
-  const rootPath: Path = []
-  const keepsListItems = true
-  const overrides = removePlaceholders(input.overrides, rootPath, keepsListItems)
+  const overrides = removePlaceholders(input.overrides, { shouldKeepListItems: true })
   const values = coalesceValues(catalog.defaults, overrides)
   return {
     // This is only a fallback. If the input has its own `overridesAsWritten`, the next line replaces it.

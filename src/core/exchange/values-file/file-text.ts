@@ -13,11 +13,9 @@ import { pairCommentsWithKeys } from '../../text/values/comments.ts'
 import { readFileHeader, setFileHeader } from '../../text/values/file-header.ts'
 import {
   addTodoComment,
-  createLineRemoval,
   type TodoComment,
   findTodoComments,
   findDocumentTodos,
-  spliceDocument,
 } from '../../text/values/todo-comments.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from '../../text/values/read-document.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
@@ -25,6 +23,7 @@ import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
 import type { TextReplacement } from '../../text/values/edit-children.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
+import { spliceDocument, createLineRemoval } from '../../text/values/splice-document.ts'
 
 // Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
 // form. One kind is the to-do comment, such as `# endpoint: TO FILL IN`, which stands in place of a value

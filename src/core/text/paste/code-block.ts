@@ -1,76 +1,106 @@
 import { t } from '../../../i18n/index.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
-// Removes the fences of a code block that were pasted along with a text.
+// Removes the fences of a code block that were pasted along with a text. A fence is the mark that opens or
+// closes the block in Markdown, Jira, a forum or HTML.
 
-/**
- * The marks of a code block in Markdown, Jira, forums and HTML; `name` is the part that the closing mark
- * repeats.
- */
-const openingFence =
-  /^[ \t]*(?:(?<name>`{3,}|~{3,})[ \t]*[\w+.{}=" -]*|\{(?<jira>code|noformat)(?::[^}]*)?\}|\[(?<forum>code)(?:=[^\]]*)?\]|<(?<html>pre|code)\b[^>]*>(?:<code\b[^>]*>)?)[ \t]*$/i
+const backtickFence = '```'
+const maxShownFenceLength = 20
 
-/** If a line opens a code block, returns a test for the line that closes it. Otherwise, returns null. */
-export function createClosingFenceTest(line: string): ((line: string) => boolean) | null {
-  const { name, jira, forum, html } = openingFence.exec(line)?.groups ?? {}
-  if (name !== undefined)
-    return (candidate) => candidate.trim().startsWith(name) && /^[`~]+$/.test(candidate.trim())
-  const word = jira ?? forum ?? html
-  if (word === undefined) return null
-  let closingTag = `</${word}>`
-  if (jira) closingTag = `{${word}}`
-  else if (forum) closingTag = `[/${word}]`
-  const end = closingTag.toLowerCase()
-  return (candidate) => candidate.trim().toLowerCase().endsWith(end) && /^[<{[]/.test(candidate.trim())
-}
-
-const describeFence = (mark: string): string =>
-  t`The marks of a code block (${mark}) are not part of the file.`
+/** Matches three or more backticks or tildes, optionally with a language: `~~~yaml`. */
+const markdownOpeningPattern = /^[ \t]*(?<fence>`{3,}|~{3,})[ \t]*[\w+.{}=" -]*[ \t]*$/
+/** Matches `{code}`, `{code:yaml}` and `{noformat}`. */
+const jiraOpeningPattern = /^[ \t]*\{(?<tagName>code|noformat)(?::[^}]*)?\}[ \t]*$/i
+/** Matches `[code]` and `[code=yaml]`. */
+const forumOpeningPattern = /^[ \t]*\[(?<tagName>code)(?:=[^\]]*)?\][ \t]*$/i
+/** Matches `<pre>`, `<code>` and `<pre><code class="yaml">`. */
+const htmlOpeningPattern = /^[ \t]*<(?<tagName>pre|code)\b[^>]*>(?:<code\b[^>]*>)?[ \t]*$/i
+/** Matches the closing fences that we recognise without their opening one: those of Markdown and Jira. */
+const loneClosingFencePattern = /^[ \t]*(?:`{3,}|~{3,}|\{(?:code|noformat)\})[ \t]*$/
+const onlyBackticksOrTildesPattern = /^[`~]+$/
+const leadingBracketPattern = /^[<{[]/
 
 /** Empties the fence lines of a code block around the whole text. Returns null if there are none. */
 export function removeCodeFence(lines: readonly string[]): PasteRepairResult | null {
-  const first = lines.findIndex((line) => !isBlankLine(line))
-  const last = lines.findLastIndex((line) => !isBlankLine(line))
-  const attachedOutcome = removeAttachedFences(lines, first, last)
-  if (attachedOutcome) return attachedOutcome
-  const isClosingFence = createClosingFenceTest(lines[first] ?? '')
-  const hasMatchingEnd = last > first && isClosingFence?.(lines[last] ?? '') === true
-  // A selection may miss one of the two fences.
-  const endsWithFence =
-    hasMatchingEnd || /^[ \t]*(?:`{3,}|~{3,}|\{(?:code|noformat)\})[ \t]*$/.test(lines[last] ?? '')
-  const closingIndex = endsWithFence ? last : -1
-  const hasInnerFence = lines.some(
-    (line, index) => index > first && index < last && createClosingFenceTest(line) !== null,
-  )
-  const startsWithFence = isClosingFence !== null
-  if (hasInnerFence || (!startsWithFence && !endsWithFence)) return null
-  const reportedIndex = startsWithFence ? first : closingIndex
-  const mark = (lines[reportedIndex] ?? '').trim().slice(0, 20)
+  const firstIndex = lines.findIndex((line) => !isBlankLine(line))
+  const lastIndex = lines.findLastIndex((line) => !isBlankLine(line))
+  return removeInlineFences(lines, firstIndex, lastIndex) ?? removeFenceLines(lines, firstIndex, lastIndex)
+}
+
+/** Removes backticks that share a line with the first key and with the last word, as chats write them. */
+function removeInlineFences(
+  lines: readonly string[],
+  firstIndex: number,
+  lastIndex: number,
+): PasteRepairResult | null {
+  const firstLine = lines[firstIndex] ?? ''
+  const lastLine = lines[lastIndex] ?? ''
+  const hasFenceBeforeKey =
+    firstLine.startsWith(backtickFence) && isKeyLine(firstLine.slice(backtickFence.length))
+  if (!hasFenceBeforeKey || !lastLine.trimEnd().endsWith(backtickFence)) return null
+  const stripFences = (line: string, index: number): string => {
+    const content = index === firstIndex ? line.slice(backtickFence.length) : line
+    return index === lastIndex ? content.trimEnd().slice(0, -backtickFence.length) : content
+  }
+  return repairMatchingLines(lines, () => describeFence(backtickFence), stripFences)
+}
+
+/**
+ * Empties the first and the last line if they are fences. One is enough, because a selection may miss the
+ * other.
+ */
+function removeFenceLines(
+  lines: readonly string[],
+  firstIndex: number,
+  lastIndex: number,
+): PasteRepairResult | null {
+  const firstLine = lines[firstIndex] ?? ''
+  const lastLine = lines[lastIndex] ?? ''
+  const fenceIndexes: number[] = []
+  if (isOpeningFence(firstLine)) fenceIndexes.push(firstIndex)
+  const closesFirstLine = lastIndex > firstIndex && createClosingFenceTest(firstLine)?.(lastLine) === true
+  if (closesFirstLine || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
+
+  const [reportedIndex] = fenceIndexes
+  const hasInnerFence = lines.slice(firstIndex + 1, lastIndex).some(isOpeningFence)
+  if (reportedIndex === undefined || hasInnerFence) return null
+  const shownFence = (lines[reportedIndex] ?? '').trim().slice(0, maxShownFenceLength)
   return {
-    lines: lines.map((line, index) =>
-      (index === first && startsWithFence) || index === closingIndex ? '' : line,
-    ),
-    repairedProblem: {
-      message: describeFence(mark),
-      line: reportedIndex + 1,
-    },
+    lines: lines.map((line, index) => (fenceIndexes.includes(index) ? '' : line)),
+    repairedProblem: { message: describeFence(shownFence), line: reportedIndex + 1 },
   }
 }
 
-/** Chats put the marks directly before the first and after the last word. */
-function removeAttachedFences(
-  lines: readonly string[],
-  first: number,
-  last: number,
-): PasteRepairResult | null {
-  const [start = '', end = ''] = [lines[first], lines[last]]
-  if (!start.startsWith('```') || !isKeyLine(start.slice(3)) || !end.trimEnd().endsWith('```')) return null
-  return repairMatchingLines(
-    lines,
-    () => describeFence('```'),
-    (line, index) => {
-      const content = index === first ? line.slice(3) : line
-      return index === last ? content.trimEnd().slice(0, -3) : content
-    },
-  )
+function isOpeningFence(line: string): boolean {
+  return createClosingFenceTest(line) !== null
+}
+
+/** If a line opens a code block, returns a test for the line that closes it. Otherwise, returns null. */
+export function createClosingFenceTest(openingLine: string): ((line: string) => boolean) | null {
+  const markdownFence = markdownOpeningPattern.exec(openingLine)?.groups?.['fence']
+  if (markdownFence !== undefined) {
+    return (line) => line.trim().startsWith(markdownFence) && onlyBackticksOrTildesPattern.test(line.trim())
+  }
+  const closingTag = deriveClosingTag(openingLine)?.toLowerCase()
+  if (closingTag === undefined) return null
+  // Other tags may come first on the line, as in `</code></pre>`.
+  return (line) => line.trim().toLowerCase().endsWith(closingTag) && leadingBracketPattern.test(line.trim())
+}
+
+/**
+ * Returns the closing tag for a fence of Jira, a forum or HTML, such as `[/code]` for `[code=yaml]`. Returns
+ * null for any other line.
+ */
+function deriveClosingTag(openingLine: string): string | null {
+  const readTagName = (pattern: RegExp): string | undefined => pattern.exec(openingLine)?.groups?.['tagName']
+  const jiraTagName = readTagName(jiraOpeningPattern)
+  if (jiraTagName) return `{${jiraTagName}}`
+  const forumTagName = readTagName(forumOpeningPattern)
+  if (forumTagName) return `[/${forumTagName}]`
+  const htmlTagName = readTagName(htmlOpeningPattern)
+  return htmlTagName ? `</${htmlTagName}>` : null
+}
+
+function describeFence(fence: string): string {
+  return t`The marks of a code block (${fence}) are not part of the file.`
 }

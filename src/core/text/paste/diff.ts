@@ -1,60 +1,87 @@
 import { t } from '../../../i18n/index.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'
 
-const diffHeader =
+// Turns a pasted diff of a values file into the file after the change.
+
+/** Matches the lines that Git and `diff -u` write about a file, such as `--- a/values.yaml`. */
+const fileHeaderPattern =
   /^(?:diff |index [\da-f]+\.\.|--- |\+\+\+ |(?:new|deleted) file mode |(?:old|new) mode |similarity index |rename |\\ No newline)/
-/** Matches `@@ -1,4 +1,5 @@ sync:`, and captures the text after it. */
-const hunkHeader = /^@@ -\d+(?:,\d+)? \+\d+(?:,\d+)? @@ ?(.*)$/
+/**
+ * Matches `@@ -1,4 +1,5 @@ sync:`. The context is the line of the top-level key above the hunk, here `sync:`.
+ */
+const hunkHeaderPattern = /^@@ -\d+(?:,\d+)? \+\d+(?:,\d+)? @@ ?(?<context>.*)$/
+/** Matches an added, removed, unchanged or empty line of a hunk. */
+const hunkLinePattern = /^(?:[+\- ]|$)/
+/** Matches `+a: 1`, but not the header `+++ b/values.yaml`. */
+const addedLinePattern = /^\+(?!\+\+ )/
+const addedOrUnchangedMarkPattern = /^[+ ]/
+/**
+ * Matches what to drop after the first hunk header: removed lines, Git's remarks, and the header of a further
+ * file.
+ */
+const droppedLinePattern = /^(?:-|\\ No newline|diff --git |index [\da-f]+\.\.|\+\+\+ )/
+const topLevelKeyPattern = /^[\w-]+:/
+const topLevelKeyWithoutValuePattern = /^[\w-]+:[ \t]*$/
+const indentedLinePattern = /^\s/
+const unindentedContentPattern = /^[^\s#]/
 
 /**
  * If the pasted lines are the output of `git diff` or `diff -u`, or only its changed lines, returns the file
- * after the change, or a question for the user if parts are missing. Otherwise, returns null.
+ * after the change, or a message for the user if parts are missing. Otherwise, returns null.
  */
 export function extractFileFromDiff(lines: readonly string[]): PasteRepairResult | null {
-  const first = lines.findIndex((line) => !isBlankLine(line))
-  const hasHunkHeader = lines.some((line) => hunkHeader.test(line))
-  const areAllLinesMarked = lines.every(
-    (line) => /^(?:[+\- ]|$)/.test(line) || diffHeader.test(line) || hunkHeader.test(line),
-  )
-  const hasAddedKey = lines.some((line) => /^\+(?!\+\+ )/.test(line) && isKeyLine(line.slice(1)))
-  if (!hasAddedKey || (!hasHunkHeader && !areAllLinesMarked)) return null
-  const state = { isStarted: !hasHunkHeader, section: '' }
-  const newLines = lines.map((line) => convertDiffLine(line, state))
-  const start = newLines.findIndex((line) => isKeyLine(line))
-  // A part from the middle of a file has lost the keys above it.
-  if (/^\s/.test(newLines[start] ?? '') && newLines.some((line) => /^[^\s#]/.test(line)))
-    return {
-      problemForUser: {
-        message: t`This diff shows only parts of the file, without the keys above line ${start + 1}. Open the whole file instead.`,
-        line: first + 1,
-      },
-    }
+  const hasHunkHeader = lines.some((line) => hunkHeaderPattern.test(line))
+  const looksLikeDiff = hasHunkHeader || lines.every(isDiffLine)
+  if (!looksLikeDiff || !lines.some(isAddedKeyLine)) return null
+
+  const fileLines = convertDiffLines(lines, { hasHunkHeader })
+  const diffStartLine = lines.findIndex((line) => !isBlankLine(line)) + 1
+  const firstKeyIndex = fileLines.findIndex(isKeyLine)
+  // If the first key is indented while other lines are not, the diff starts in the middle of a section.
+  const isFirstKeyIndented = indentedLinePattern.test(fileLines[firstKeyIndex] ?? '')
+  const lacksParentKeys = isFirstKeyIndented && fileLines.some((line) => unindentedContentPattern.test(line))
+  if (lacksParentKeys) {
+    const message = t`This diff shows only parts of the file, without the keys above line ${firstKeyIndex + 1}. Open the whole file instead.`
+    return { problemForUser: { message, line: diffStartLine } }
+  }
   const message = t`This is a diff. Its marks and removed lines are not part of the file after the change.`
-  return { lines: newLines, repairedProblem: { message, line: first + 1 } }
+  return { lines: fileLines, repairedProblem: { message, line: diffStartLine } }
 }
 
-interface DiffState {
-  /** Whether the file's lines have begun, after the header of the diff. */
-  isStarted: boolean
-  /** The top-level key of the last line. */
-  section: string
+function isDiffLine(line: string): boolean {
+  return hunkLinePattern.test(line) || fileHeaderPattern.test(line) || hunkHeaderPattern.test(line)
+}
+
+function isAddedKeyLine(line: string): boolean {
+  return addedLinePattern.test(line) && isKeyLine(line.slice('+'.length))
 }
 
 /**
- * Returns a line as it is after the change, or an empty string if it is not part of the file. Git names the
- * top-level key of a hunk after `@@`, which we use if the diff does not show the key itself.
+ * Returns each line as it is after the change. A line that is not part of the file becomes empty. A hunk
+ * header becomes the top-level key that it names, unless the lines above are already below that key.
  */
-function convertDiffLine(line: string, state: DiffState): string {
-  const [, section] = hunkHeader.exec(line) ?? []
-  if (section !== undefined) {
-    state.isStarted = true
-    const isNewSection = /^[\w-]+:[ \t]*$/.test(section) && section !== state.section
-    if (isNewSection) state.section = section
-    return isNewSection ? section : ''
+function convertDiffLines(
+  diffLines: readonly string[],
+  { hasHunkHeader }: { readonly hasHunkHeader: boolean },
+): readonly string[] {
+  const fileLines: string[] = []
+  let isBeforeFirstHunk = hasHunkHeader
+  let lastTopLevelLine = ''
+  for (const line of diffLines) {
+    const hunkContext = hunkHeaderPattern.exec(line)?.groups?.['context']
+    if (hunkContext !== undefined) {
+      isBeforeFirstHunk = false
+      const isNewTopLevelKey =
+        topLevelKeyWithoutValuePattern.test(hunkContext) && hunkContext !== lastTopLevelLine
+      if (isNewTopLevelKey) lastTopLevelLine = hunkContext
+      fileLines.push(isNewTopLevelKey ? hunkContext : '')
+    } else if (isBeforeFirstHunk || droppedLinePattern.test(line)) {
+      fileLines.push('')
+    } else {
+      const fileLine = line.replace(addedOrUnchangedMarkPattern, '')
+      if (topLevelKeyPattern.test(fileLine)) lastTopLevelLine = fileLine.trimEnd()
+      fileLines.push(fileLine)
+    }
   }
-  // Drop the header, removed lines and Git's remarks.
-  if (!state.isStarted || /^(?:-|\\ No newline|diff --git |index [\da-f]+\.\.|\+\+\+ )/.test(line)) return ''
-  const content = /^[+ ]/.test(line) ? line.slice(1) : line
-  if (/^[\w-]+:/.test(content)) state.section = content.trimEnd()
-  return content
+  return fileLines
 }

@@ -5,38 +5,38 @@ import { buildPathTree } from '../values/pattern-tree.ts'
 // file lists their paths, so that lost indentation can be restored there too. `[]` stands for a list item and
 // `*` for any key.
 
-const selectorFields = [
+const selectorPaths = [
   'matchLabels.*',
   'matchExpressions[].key',
   'matchExpressions[].operator',
   'matchExpressions[].values[]',
 ]
-const prefixPaths = (path: string, fields: readonly string[]): readonly string[] =>
-  fields.map((field) => `${path}.${field}`)
+const prefixPaths = (parentPath: string, childPaths: readonly string[]): readonly string[] =>
+  childPaths.map((childPath) => `${parentPath}.${childPath}`)
 
-const podTerm = [
+const podTermPaths = [
   'topologyKey',
   'namespaces[]',
-  ...prefixPaths('labelSelector', selectorFields),
-  ...prefixPaths('namespaceSelector', selectorFields),
+  ...prefixPaths('labelSelector', selectorPaths),
+  ...prefixPaths('namespaceSelector', selectorPaths),
 ]
-const nodeTerm = ['matchExpressions[]', 'matchFields[]'].flatMap((list) =>
+const nodeTermPaths = ['matchExpressions[]', 'matchFields[]'].flatMap((list) =>
   prefixPaths(list, ['key', 'operator', 'values[]']),
 )
-const required = 'requiredDuringSchedulingIgnoredDuringExecution'
-const preferred = 'preferredDuringSchedulingIgnoredDuringExecution[]'
-const podRules = [
-  ...prefixPaths(`${required}[]`, podTerm),
-  `${preferred}.weight`,
-  ...prefixPaths(`${preferred}.podAffinityTerm`, podTerm),
+const requiredKey = 'requiredDuringSchedulingIgnoredDuringExecution'
+const preferredKey = 'preferredDuringSchedulingIgnoredDuringExecution'
+const podAffinityPaths = [
+  ...prefixPaths(`${requiredKey}[]`, podTermPaths),
+  `${preferredKey}[].weight`,
+  ...prefixPaths(`${preferredKey}[].podAffinityTerm`, podTermPaths),
 ]
 
-const patterns = [
-  ...prefixPaths('affinity.podAntiAffinity', podRules),
-  ...prefixPaths('affinity.podAffinity', podRules),
-  ...prefixPaths(`affinity.nodeAffinity.${required}.nodeSelectorTerms[]`, nodeTerm),
-  `affinity.nodeAffinity.${preferred}.weight`,
-  ...prefixPaths(`affinity.nodeAffinity.${preferred}.preference`, nodeTerm),
+const schedulingPaths = [
+  ...prefixPaths('affinity.podAntiAffinity', podAffinityPaths),
+  ...prefixPaths('affinity.podAffinity', podAffinityPaths),
+  ...prefixPaths(`affinity.nodeAffinity.${requiredKey}.nodeSelectorTerms[]`, nodeTermPaths),
+  `affinity.nodeAffinity.${preferredKey}[].weight`,
+  ...prefixPaths(`affinity.nodeAffinity.${preferredKey}[].preference`, nodeTermPaths),
   ...prefixPaths('topologySpreadConstraints[]', [
     'maxSkew',
     'minDomains',
@@ -45,7 +45,7 @@ const patterns = [
     'nodeAffinityPolicy',
     'nodeTaintsPolicy',
     'matchLabelKeys[]',
-    ...prefixPaths('labelSelector', selectorFields),
+    ...prefixPaths('labelSelector', selectorPaths),
   ]),
   ...prefixPaths('tolerations[]', ['key', 'operator', 'value', 'effect', 'tolerationSeconds']),
 ]
@@ -58,5 +58,5 @@ const allVersions: Lifetime = { first: '', last: '' }
  * kubernetes.io/docs/reference, PodSpec in core/v1.
  */
 export const kubernetesSchedulingShape: KnownSettingsTree = buildPathTree(
-  patterns.map((pattern) => [pattern, allVersions] as const),
+  schedulingPaths.map((pattern) => [pattern, allVersions] as const),
 )

@@ -3,76 +3,97 @@ import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.t
 
 // Removes line numbers that were pasted along with a text.
 
-/** Matches a line number as `cat -n`, editors, `grep -n`, numbered lists and `bat` write it. */
-const lineNumberPrefix = /^[ \t]*(\d{1,6})(?:[ \t]*[|│┃┆]|[.:)])?(?:(?=[ \t])|$|(?<=[|│┃┆:])(?=\S))/
+/**
+ * Matches the number in `12 a`, `12. a`, `12) a`, `12 │ a` and `12:a`, as `cat -n`, editors, numbered lists,
+ * `bat` and `grep -n` write it.
+ */
+const lineNumberPrefixPattern = new RegExp(
+  [
+    /^[ \t]*(?<number>\d{1,6})/,
+    // An optional separator: a vertical bar or a punctuation mark.
+    /(?:[ \t]*[|│┃┆]|[.:)])?/,
+    // A space or the end of the line follows. Only after a bar or a colon may the content follow directly.
+    /(?:(?=[ \t])|$|(?<=[|│┃┆:])(?=\S))/,
+  ]
+    .map(({ source }) => source)
+    .join(''),
+)
+const onlyNumberPattern = /^\d{1,6}[ \t]*$/
+/** Matches the time at the start of a log line, such as `12:30:05`, whose hour is not a line number. */
+const timeOfDayPattern = /^[ \t]*\d\d?:[0-5]\d:[0-5]\d(?![\d:])/
+/** Matches the frame that `bat` draws around a file: `───┬───` and `│ File: values.yaml`. */
+const batFramePattern = /^[ \t]*(?:[─━]+[┬┼┴]?[─━]*|[│┃] File: .*)$/
 
-/** Matches the time at the start of a log line, whose hour is not a line number. */
-const timeOfDay = /^[ \t]*\d\d?:[0-5]\d:[0-5]\d(?![\d:])/
-
-/** The frame that `bat` draws around a file. */
-const batFrame = /^[ \t]*(?:[─━]+[┬┼┴]?[─━]*|[│┃] File: .*)$/
-
-const describeDamage = (): string => t`Line numbers were copied with the text. They are not part of the file.`
+type LineTest = (line: string) => boolean
 
 /**
  * Removes numbers in front of every line, or on lines of their own, as some web pages copy them. Returns null
  * if there are none.
- * @param isText recognises a line of the text itself; at least one is needed
+ * @param isContentLine recognises a line of the expected content; at least one such line is needed
  */
 export function removeLineNumbers(
   lines: readonly string[],
-  isText: (line: string) => boolean = isKeyLine,
+  isContentLine: LineTest = isKeyLine,
 ): PasteRepairResult | null {
-  return removeNumberPrefixes(lines, isText) ?? removeNumberLines(lines, isText)
+  return removeNumberPrefixes(lines, isContentLine) ?? removeStandaloneNumbers(lines, isContentLine)
 }
 
-function removeNumberPrefixes(
-  lines: readonly string[],
-  isText: (line: string) => boolean,
-): PasteRepairResult | null {
+/**
+ * Removes the number from each line, if the numbers count up and only blank lines and the frame of `bat` lack
+ * one.
+ */
+function removeNumberPrefixes(lines: readonly string[], isContentLine: LineTest): PasteRepairResult | null {
   let previousNumber: number | null = null
-  let firstIndex = 0
-  const contents: string[] = []
+  let firstNumberedIndex: number | null = null
+  const unnumberedLines: string[] = []
   for (const [index, line] of lines.entries()) {
-    const match = timeOfDay.test(line) ? null : lineNumberPrefix.exec(line)
+    const match = timeOfDayPattern.test(line) ? null : lineNumberPrefixPattern.exec(line)
     if (!match) {
-      if (!isBlankLine(line) && !batFrame.test(line)) return null
-      contents.push('')
+      if (!isBlankLine(line) && !batFramePattern.test(line)) return null
+      unnumberedLines.push('')
       continue
     }
-    const number = Number(match[1])
+    const number = Number(match.groups?.['number'])
     if (previousNumber !== null && number !== previousNumber + 1) return null
-    if (previousNumber === null) firstIndex = index
+    firstNumberedIndex ??= index
     previousNumber = number
-    contents.push(line.slice(match[0].length))
+    unnumberedLines.push(line.slice(match[0].length))
   }
-  if (previousNumber === null || !contents.some(isText)) return null
-  const margins = contents.filter((line) => !isBlankLine(line)).map((line) => line.search(/\S/))
-  const margin = margins.reduce((smallest, width) => Math.min(smallest, width), Infinity)
-  return {
-    lines: contents.map((line) => line.slice(margin)),
-    repairedProblem: { message: describeDamage(), line: firstIndex + 1 },
-  }
+  if (firstNumberedIndex === null || !unnumberedLines.some(isContentLine)) return null
+  return reportRemovedNumbers(removeCommonIndent(unnumberedLines), firstNumberedIndex)
+}
+
+/** Removes the white space that all lines start with, which had separated them from their numbers. */
+function removeCommonIndent(lines: readonly string[]): readonly string[] {
+  const indents = lines.filter((line) => !isBlankLine(line)).map((line) => line.search(/\S/))
+  const commonIndent = indents.reduce((smallest, indent) => Math.min(smallest, indent), Infinity)
+  return lines.map((line) => line.slice(commonIndent))
 }
 
 /**
  * Empties the lines that are only a number, if there are at least two and they count up. A values file has no
  * such lines.
  */
-function removeNumberLines(
+function removeStandaloneNumbers(
   lines: readonly string[],
-  isText: (line: string) => boolean,
+  isContentLine: LineTest,
 ): PasteRepairResult | null {
-  const numberLineIndexes = lines.flatMap((line, index) => (/^\d{1,6}[ \t]*$/.test(line) ? [index] : []))
-  const numbers = numberLineIndexes.map((lineIndex) => Number(lines[lineIndex]))
+  const numbers = lines.filter(isOnlyNumber).map(Number)
   const [firstNumber = 0] = numbers
-  const isCounting = numbers.every((number, index) => number === firstNumber + index)
-  const [firstIndex] = numberLineIndexes
-  if (firstIndex === undefined || numberLineIndexes.length < 2 || !isCounting || !lines.some(isText))
-    return null
-  const indexesToRemove = new Set(numberLineIndexes)
-  return {
-    lines: lines.map((line, index) => (indexesToRemove.has(index) ? '' : line)),
-    repairedProblem: { message: describeDamage(), line: firstIndex + 1 },
-  }
+  const isCountingUp = numbers.length >= 2 && numbers.every((number, index) => number === firstNumber + index)
+  if (!isCountingUp || !lines.some(isContentLine)) return null
+  const repairedLines = lines.map((line) => (isOnlyNumber(line) ? '' : line))
+  return reportRemovedNumbers(repairedLines, lines.findIndex(isOnlyNumber))
+}
+
+function isOnlyNumber(line: string): boolean {
+  return onlyNumberPattern.test(line)
+}
+
+function reportRemovedNumbers(
+  repairedLines: readonly string[],
+  firstNumberedIndex: number,
+): PasteRepairResult {
+  const message = t`Line numbers were copied with the text. They are not part of the file.`
+  return { lines: repairedLines, repairedProblem: { message, line: firstNumberedIndex + 1 } }
 }

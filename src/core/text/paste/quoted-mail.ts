@@ -1,38 +1,61 @@
 import { t } from '../../../i18n/index.ts'
 import { isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
-const quoteMark = /^> ?/
+// Repairs pasted lines that start with `>`, because they were quoted in a mail or an issue, or typed at the
+// `>` prompt of a shell.
 
-const describeDamage = (): string =>
-  t`Each line begins with the mark ">" of quoted text, as in mails. These marks are not part of the file.`
+const quoteMarkPattern = /^> ?/
+/** Matches `<<EOF` and `<<- 'EOF'`. */
+const hereDocumentPattern = /<<-?[ \t]*\\?["']?\w/
+/** Matches a line that starts with a further quote mark, the sign of a diff, or a line number. */
+const furtherPrefixPattern = /^[>+-]|^ *\d+\b/
 
 /**
- * Repairs pasted lines that start with `>`, because they were quoted in a mail or an issue, or typed at the
- * `>` prompt of a shell. If there are also unquoted lines, the part with more settings is kept. Returns null
- * if there is nothing to repair.
+ * Removes the quote marks. If there are both quoted and unquoted lines, the part with more settings is kept,
+ * and the lines of the other part are emptied. Returns null if there is nothing to repair.
  */
 export function removeMailQuoting(lines: readonly string[]): PasteRepairResult | null {
-  const quotedLines = lines.filter((line) => quoteMark.test(line)).map((line) => line.replace(quoteMark, ''))
+  const quotedLines = lines.filter(isQuoted)
   if (quotedLines.length === 0) return null
-  // The lines of a here-document belong to the command above them. In the callbacks, null keeps a line and
-  // `''` empties it.
-  if (lines.some((line) => /<<-?[ \t]*\\?["']?\w/.test(line)))
-    return repairMatchingLines(lines, describeDamage, (line) =>
-      quoteMark.test(line) ? line.replace(quoteMark, '') : null,
-    )
-  // A further quote mark, the sign of a diff or a line number may hide a setting, so these count too.
-  const quotedSettingCount = quotedLines.filter(
-    (line) => isKeyLine(line) || /^[>+-]|^ *\d+\b/.test(line),
-  ).length
-  const unquotedSettingCount = lines.filter((line) => !quoteMark.test(line) && isKeyLine(line)).length
-  if (quotedSettingCount === 0 && unquotedSettingCount === 0) return null
-  return quotedSettingCount >= unquotedSettingCount
-    ? repairMatchingLines(lines, describeDamage, (line) =>
-        quoteMark.test(line) ? line.replace(quoteMark, '') : '',
-      )
-    : repairMatchingLines(
-        lines,
-        () => t`Quoted text (">") of a mail is not part of the file.`,
-        (line) => (quoteMark.test(line) ? '' : null),
-      )
+  // The lines of a here-document belong to the unquoted command above them, so both parts are kept.
+  const hasHereDocument = lines.some((line) => hereDocumentPattern.test(line))
+  if (hasHereDocument) return repairMatchingLines(lines, describeRemovedMarks, stripQuoteMark)
+
+  const quotedSettingCount = quotedLines.map(stripQuoteMark).filter(mayBeSetting).length
+  const unquotedSettingCount = lines.filter((line) => !isQuoted(line) && isKeyLine(line)).length
+  if (unquotedSettingCount > quotedSettingCount) return keepUnquotedLines(lines)
+  return quotedSettingCount > 0 ? keepQuotedLines(lines) : null
+}
+
+function keepQuotedLines(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(lines, describeRemovedMarks, (line) =>
+    isQuoted(line) ? stripQuoteMark(line) : '',
+  )
+}
+
+function keepUnquotedLines(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(lines, describeRemovedQuotation, (line) => (isQuoted(line) ? '' : line))
+}
+
+/**
+ * Checks for a key, or for a line that may turn out to be a key once another repair has removed its prefix.
+ */
+function mayBeSetting(line: string): boolean {
+  return isKeyLine(line) || furtherPrefixPattern.test(line)
+}
+
+function isQuoted(line: string): boolean {
+  return quoteMarkPattern.test(line)
+}
+
+function stripQuoteMark(line: string): string {
+  return line.replace(quoteMarkPattern, '')
+}
+
+function describeRemovedMarks(): string {
+  return t`Each line begins with the mark ">" of quoted text, as in mails. These marks are not part of the file.`
+}
+
+function describeRemovedQuotation(): string {
+  return t`Quoted text (">") of a mail is not part of the file.`
 }

@@ -1,81 +1,126 @@
 import { t } from '../../../i18n/index.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
-// Repair steps for text that was copied from a terminal. Each returns the repaired lines with a message, or
-// null if there is nothing to repair.
+// Repairs text that was copied from a terminal, with its prompts, commands, pager lines or colour codes. Each
+// repair returns the new lines with a message, or null if there is nothing to repair.
 
-/**
- * Prompts of common shells, from `$ ` to `[root@node ~]# ` and `PS C:\> `. A single `#` begins a comment,
- * which is harmless.
- */
-const prompt =
-  /^(?:\([\w.-]+\) )?(?:[$%❯➜λ](?=\s|$)|[\w.-]+@[\w.-]+(?:[: ][^$#%>]{0,200})?[$#%>](?=\s|$)|\[[\w.-]+@[\w.-]+[^\]]{0,200}\][$#%]|PS [A-Za-z/~][^>]{0,200}>|[A-Z]:\\[^>]{0,200}>|(?:ba|z|k)?sh-[\d.]+[$#]|[~/][\w./~-]{0,200} ?[$#%❯](?=\s|$))[ \t]*/
+const joinAlternatives = (patterns: readonly RegExp[]): string =>
+  patterns.map(({ source }) => source).join('|')
 
-export const startsWithPrompt = (line: string): boolean => prompt.test(line)
+/** The prompts of common shells. A single `#` is left out, because it begins a comment, which is harmless. */
+const promptForms = [
+  /[$%❯➜λ](?=\s|$)/, // $
+  /[\w.-]+@[\w.-]+(?:[: ][^$#%>]{0,200})?[$#%>](?=\s|$)/, // ann@laptop:~/charts$
+  /\[[\w.-]+@[\w.-]+[^\]]{0,200}\][$#%]/, // [root@node ~]#
+  /PS [A-Za-z/~][^>]{0,200}>/, // PS C:\>
+  /[A-Z]:\\[^>]{0,200}>/, // C:\Users>
+  /(?:ba|z|k)?sh-[\d.]+[$#]/, // bash-5.2$
+  /[~/][\w./~-]{0,200} ?[$#%❯](?=\s|$)/, // ~/charts $
+]
+/** Matches the name of an environment before a prompt: `(venv) `. */
+const environmentNamePattern = /\([\w.-]+\) /
+const promptPattern = new RegExp(
+  String.raw`^(?:${environmentNamePattern.source})?(?:${joinAlternatives(promptForms)})[ \t]*`,
+)
 
-/** Programs that print a file or the values of a release. */
-const printingCommand =
+/** What `less`, `more` and `vi` show below the text. */
+const pagerStatusForms = [
+  /(?:[^:]* )?\(END\)/, // values.yaml (END)
+  /-- ?More ?--(?:[ (].*)?/, // --More--(40%)
+  /\.{3}skipping.*/, // ...skipping...
+  /-- INSERT --/,
+  /:(?:q|wq|x)?!?/, // :wq
+  /"[^"]+" (?:\[[^\]]*\] )?\d+L, \d+[BC].*/, // "values.yaml" [readonly] 12L, 240B
+]
+const pagerStatusPattern = new RegExp(String.raw`^(?:${joinAlternatives(pagerStatusForms)})[ \t]*$`, 'i')
+/** Matches the `~` that a pager shows on each line after the end of the text. */
+const pagerFillerPattern = /^~[ \t]*$/
+
+/** Matches the call of a program that prints a file or the values of a release, such as `cat values.yaml`. */
+const printingCommandPattern =
   /^(?:sudo )?(?:cat|less|more|bat|batcat|head|tail|nl|type|Get-Content|gc|vim?|nano|yq|sed|awk|grep|curl|wget|ssh|docker|kubectl|k|oc|helm|helmfile|git|argocd|flux|vcluster)[ \t]+[^\s:]/
-
-const isInstallCommand = (line: string): boolean =>
-  /\bhelm[ \t]/.test(line)
-    ? /\b(?:install|upgrade|template)\b/.test(line)
-    : /\bvcluster[ \t]+create\b/.test(line)
+const colonAndSpacePattern = /:[ \t]/
+/** Matches a final backslash, or the backtick of PowerShell, which continues a command on the next line. */
+const lineContinuationPattern = /[\\`]$/
 /** Matches `<<EOF`, or the `@'` of PowerShell. */
-const hereDocumentStart = /<<-?[ \t]*\\?["']?\w|@["'][ \t]*$/
+const hereDocumentPattern = /<<-?[ \t]*\\?["']?\w|@["'][ \t]*$/
+const helmCallPattern = /\bhelm[ \t]/
+const helmInstallVerbPattern = /\b(?:install|upgrade|template)\b/
+const vclusterCreatePattern = /\bvcluster[ \t]+create\b/
+
+const escapeCharacter = '\u001b'
+// eslint-disable-next-line no-control-regex -- the start of an escape sequence
+const colourCodePattern = /\u001b\[[\d;?]*[A-Za-z]/g
 
 /**
- * Removes the command line above copied output. Commands that contain values themselves are kept, and only
- * lose their prompt.
+ * Empties the command lines around copied output. If the commands contain values themselves, or the output
+ * has no settings, the commands are kept, and only lose their prompt.
  */
 export function removeTerminalCommands(lines: readonly string[]): PasteRepairResult | null {
-  const firstIndex = lines.findIndex((line) => !isBlankLine(line) && !line.startsWith('#'))
-  // The first line may be a command whose prompt was not copied.
-  const isCommand = lines.map(
-    (line, index) =>
-      prompt.test(line) ||
-      (index === firstIndex && printingCommand.test(line) && !isKeyLine(line) && !/:[ \t]/.test(line)),
-  )
-  if (!isCommand.includes(true)) return null
-  // A backslash, or a backtick in PowerShell, continues a command.
-  for (const [index, line] of lines.entries())
-    if (isCommand[index] && /[\\`]$/.test(line) && index + 1 < lines.length) isCommand[index + 1] = true
-  const areCommandsNeeded = lines.some((line) => isInstallCommand(line) || hereDocumentStart.test(line))
-  // If the commands matter, or there are no settings beside them, only prompts other than `$` are removed.
-  // Null keeps a line.
-  if (areCommandsNeeded || !lines.some((line, index) => !isCommand[index] && isKeyLine(line)))
-    return repairMatchingLines(
-      lines,
-      () => t`The prompts of a terminal are not part of the commands.`,
-      (line) => (line.startsWith('$') || !prompt.test(line) ? null : line.replace(prompt, '')),
-    )
+  const commandIndexes = findCommandLineIndexes(lines)
+  if (commandIndexes.size === 0) return null
+  const hasValuesInCommands = lines.some((line) => isInstallCommand(line) || hereDocumentPattern.test(line))
+  const hasSettingsInOutput = lines.some((line, index) => !commandIndexes.has(index) && isKeyLine(line))
+  if (hasValuesInCommands || !hasSettingsInOutput) return removePrompts(lines)
   return repairMatchingLines(
     lines,
     () => t`A command line was copied from the terminal with its output. It is not part of the file.`,
-    (_, index) => (isCommand[index] ? '' : null),
+    (line, index) => (commandIndexes.has(index) ? '' : line),
   )
 }
 
-/** What `less`, `more` and `vi` show below the text. */
-const pagerStatusLine =
-  /^(?:(?:[^:]* )?\(END\)|-- ?More ?--(?:[ (].*)?|\.{3}skipping.*|-- INSERT --|:(?:q|wq|x)?!?|"[^"]+" (?:\[[^\]]*\] )?\d+L, \d+[BC].*)[ \t]*$/i
+/**
+ * Finds the lines with a prompt and their continuation lines. The first line may also be a command whose
+ * prompt was not copied.
+ */
+function findCommandLineIndexes(lines: readonly string[]): ReadonlySet<number> {
+  const firstContentIndex = lines.findIndex((line) => !isBlankLine(line) && !line.startsWith('#'))
+  const commandIndexes = new Set<number>()
+  for (const [index, line] of lines.entries()) {
+    const startsCommand = startsWithPrompt(line) || (index === firstContentIndex && isPrintingCommand(line))
+    const continuesCommand =
+      commandIndexes.has(index - 1) && lineContinuationPattern.test(lines[index - 1] ?? '')
+    if (startsCommand || continuesCommand) commandIndexes.add(index)
+  }
+  return commandIndexes
+}
 
-/** Removes the status line of a pager, and the `~` that stand for lines after the end. */
+export function startsWithPrompt(line: string): boolean {
+  return promptPattern.test(line)
+}
+
+function isPrintingCommand(line: string): boolean {
+  const looksLikeYaml = isKeyLine(line) || colonAndSpacePattern.test(line)
+  return printingCommandPattern.test(line) && !looksLikeYaml
+}
+
+function isInstallCommand(line: string): boolean {
+  return helmCallPattern.test(line) ? helmInstallVerbPattern.test(line) : vclusterCreatePattern.test(line)
+}
+
+/** Removes all prompts but a plain `$`, which the import of shell commands skips by itself. */
+function removePrompts(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(
+    lines,
+    () => t`The prompts of a terminal are not part of the commands.`,
+    (line) => (line.startsWith('$') ? line : line.replace(promptPattern, '')),
+  )
+}
+
+/** Empties the lines that a pager adds below a text with settings. */
 export function removePagerLines(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some(isKeyLine)) return null
   return repairMatchingLines(
     lines,
     () => t`The last line of a pager, such as (END) or --More--, is not part of the file.`,
-    (line) => (pagerStatusLine.test(line) || /^~[ \t]*$/.test(line) ? '' : null),
+    (line) => (pagerStatusPattern.test(line) || pagerFillerPattern.test(line) ? '' : line),
   )
 }
 
-// eslint-disable-next-line no-control-regex -- the start of an escape sequence
-const colourCodes = /\u001b\[[\d;?]*[A-Za-z]/g
-
-export const removeColourCodes = (lines: readonly string[]): PasteRepairResult | null =>
-  repairMatchingLines(
+export function removeColourCodes(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(
     lines,
     () => t`The colour codes of a terminal are not part of the file.`,
-    (line) => (line.includes('\u001b') ? line.replaceAll(colourCodes, '') : null),
+    (line) => (line.includes(escapeCharacter) ? line.replaceAll(colourCodePattern, '') : line),
   )
+}

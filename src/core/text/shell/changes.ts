@@ -2,18 +2,18 @@
 // told from risky ones.
 
 /**
- * The most that a command can change: nothing, files and settings of the reader's machine, or a cluster with
- * its data.
+ * The most that a command can change: nothing, the files and settings of the machine on which it runs, or a
+ * cluster with its data.
  */
 export type Change = 'nothing' | 'machine' | 'cluster'
 
-/**
- * The verbs of each program that change nothing, or only the reader's machine. An empty verb matches every
- * call.
- */
-const harmlessVerbs: Readonly<
-  Record<Exclude<Change, 'cluster'>, Readonly<Record<string, readonly string[]>>>
-> = {
+type VerbsByProgram = Readonly<Record<string, readonly string[]>>
+
+/** Stands for every command of a program, whatever its arguments are. */
+const anyVerb = ''
+
+/** The verbs (subcommands) of each program that change nothing, or only the machine on which they run. */
+const harmlessVerbsByScope: Readonly<Record<Exclude<Change, 'cluster'>, VerbsByProgram>> = {
   nothing: {
     kubectl: [
       'api-resources',
@@ -41,7 +41,7 @@ const harmlessVerbs: Readonly<
     etcdctl: ['endpoint', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     systemctl: ['is-active', 'status'],
-    ...matchAllVerbs(
+    ...listWithAnyVerb(
       'awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
     ),
   },
@@ -52,26 +52,35 @@ const harmlessVerbs: Readonly<
     terraform: ['init', 'plan'],
     etcdctl: ['snapshot save'],
     docker: ['logout'],
-    ...matchAllVerbs('chmod etcdutl gzip mv mysqldump pg_dump tar'),
+    ...listWithAnyVerb('chmod etcdutl gzip mv mysqldump pg_dump tar'),
   },
 }
 
-function matchAllVerbs(programs: string): Record<string, readonly string[]> {
-  return Object.fromEntries(programs.split(' ').map((program) => [program, ['']]))
-}
-
-/** Checks whether the arguments of a program begin with a verb, which may have several words. */
-export const hasVerb = (args: readonly string[], verb: string): boolean =>
-  verb === '' || verb.split(' ').every((word, index) => args[index] === word)
-
 /**
- * Returns what a program changes with these arguments. Any call that the table does not know may change a
- * cluster.
+ * Returns the most that a program can change with these arguments. A command that the table does not list may
+ * change a cluster.
  */
 export function classifyCallChange(program: string, args: readonly string[]): Change {
-  const isListed = (change: keyof typeof harmlessVerbs): boolean =>
-    Object.hasOwn(harmlessVerbs[change], program) &&
-    (harmlessVerbs[change][program] ?? []).some((verb) => hasVerb(args, verb))
-  if (isListed('nothing')) return 'nothing'
-  return isListed('machine') ? 'machine' : 'cluster'
+  if (isListed(harmlessVerbsByScope.nothing, program, args)) return 'nothing'
+  if (isListed(harmlessVerbsByScope.machine, program, args)) return 'machine'
+  return 'cluster'
+}
+
+function isListed(verbsByProgram: VerbsByProgram, program: string, args: readonly string[]): boolean {
+  if (!Object.hasOwn(verbsByProgram, program)) return false
+  const verbs = verbsByProgram[program] ?? []
+  return verbs.some((verb) => hasVerb(args, verb))
+}
+
+/**
+ * Checks whether the arguments of a program begin with a verb, which may have several words:
+ * `rollout status`.
+ */
+export function hasVerb(args: readonly string[], verb: string): boolean {
+  return verb === anyVerb || verb.split(' ').every((word, index) => args[index] === word)
+}
+
+/** Builds the table entries for programs whose verb does not matter. Spaces separate the names. */
+function listWithAnyVerb(programNames: string): VerbsByProgram {
+  return Object.fromEntries(programNames.split(' ').map((program) => [program, [anyVerb]]))
 }

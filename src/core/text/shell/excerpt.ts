@@ -1,24 +1,25 @@
 import { type PrintedCommand, matchesProgramCall, type ProgramCall } from './command.ts'
 
-// Picks the lines of a script that a reviewer must see while the rest is folded: those that change a cluster
-// or a repository. Checks, waits and the script's own temporary files are left out.
-
-/** What `kubectl exec` changes on "the machine", such as a moved file, it changes in a pod. */
-const isVisibleChange = (call: ProgramCall): boolean =>
-  call.changeScope === 'cluster' ||
-  (call.changeScope === 'machine' && matchesProgramCall(call, 'kubectl exec'))
+// Picks the commands of a script that a reviewer must see while the rest is folded away: those that can
+// change a cluster. Checks, waits and the script's own temporary files are left out.
 
 /** Matches a backslash that continues a command, with the indentation of the next line. */
-const lineContinuation = / \\\n\s*/g
+const lineContinuationPattern = / \\\n\s*/g
 
 /**
- * Lists the commands that change something, in the order of the script. None is shortened, but a command that
- * is tried twice is listed once.
+ * Lists the commands that can change a cluster, in the order of the script, each in full on one line. A
+ * command that is repeated directly, as in a retry, is listed once.
  */
-export const listChangingLines = ({
-  programCalls,
-}: Pick<PrintedCommand, 'programCalls'>): readonly string[] =>
-  programCalls
-    .filter(isVisibleChange)
-    .map(({ text }) => text.replaceAll(lineContinuation, ' '))
-    .filter((line, index, lines) => line !== lines[index - 1])
+export function listChangingLines({ programCalls }: Pick<PrintedCommand, 'programCalls'>): readonly string[] {
+  const commands = programCalls
+    .filter(canChangeCluster)
+    .map(({ text }) => text.replaceAll(lineContinuationPattern, ' '))
+  return commands.filter((command, index) => command !== commands[index - 1])
+}
+
+function canChangeCluster(call: ProgramCall): boolean {
+  // A command such as `mv` changes only the machine on which it runs. With `kubectl exec`, that machine is a
+  // pod of the cluster.
+  const changesPod = call.changeScope === 'machine' && matchesProgramCall(call, 'kubectl exec')
+  return call.changeScope === 'cluster' || changesPod
+}

@@ -4,7 +4,10 @@
 /** The shells that people paste commands into. `posix`: bash, zsh and others on macOS, Linux and WSL. */
 export type Shell = 'posix' | 'powershell'
 
-/** Commands to paste. They are split into three parts, so that a page can fold the input in the middle. */
+/**
+ * Commands to paste. The standard input is a separate part, so that the page can collapse a long one. A
+ * script without input has all its text in `textBeforeInput`.
+ */
 export interface Script {
   /** Is `posix` for PowerShell users too, if PowerShell cannot run the commands. */
   readonly shell: Shell
@@ -14,45 +17,90 @@ export interface Script {
   readonly after: string
 }
 
-export const joinScriptParts = ({ before, input, after }: Script): string => before + input + after
-
-/** Quotation marks that PowerShell treats like a straight one (`about_Quoting_Rules`). */
-const singleQuotes = /['‘’‚‛]/g
-
-/** Matches a quoted word or a line continuation, as `command` prints them. */
-const quotedOrContinued = /'((?:[^']|'\\'')*)'| \\\n/g
-
-/**
- * Checks for syntax that only a POSIX shell understands: pipes, redirections, substitutions and assignments.
- */
-const isPosixOnly = (unquoted: string): boolean => /[|<>(){}&]|^\w+=/m.test(unquoted)
-
-/**
- * Returns the same commands for PowerShell, or null if it cannot run them. Windows PowerShell 5 loses double
- * quotes in arguments of programs (`about_Parsing`, "Passing arguments that contain quote characters").
- */
-export function convertToPowershell(commands: string): string | null {
-  if (isPosixOnly(commands.replaceAll(quotedOrContinued, ''))) return null
-  if ([...commands.matchAll(quotedOrContinued)].some(([, quoted = '']) => quoted.includes('"'))) return null
-  return commands.replaceAll(quotedOrContinued, (_, quoted?: string) =>
-    // A line continuation becomes that of PowerShell, in which a quote within a string is doubled.
-    quoted === undefined
-      ? ' `\n'
-      : `'${quoted.replaceAll(String.raw`'\''`, "'").replaceAll(singleQuotes, (quote) => quote + quote)}'`,
-  )
+/** Commands in POSIX syntax, of which the first reads `input` from its standard input. */
+interface CommandsWithInput {
+  readonly readingCommand: string
+  readonly input: string
+  readonly laterCommands?: string
 }
 
-/** Builds a script without input. It falls back to POSIX if PowerShell cannot run the commands. */
+const posixContinuation = ' \\\n'
+const powershellContinuation = ' `\n'
+/** A POSIX shell writes a single quote within single quotes like this. */
+const posixEscapedQuote = String.raw`'\''`
+
+/**
+ * Matches the two things that PowerShell writes differently: a word in single quotes, such as `'it'\''s'`,
+ * and a line continuation. One pattern finds both, so that a continuation within quotes stays part of the
+ * word.
+ */
+const quotedWordOrContinuationPattern = /'(?:[^']|'\\'')*'| \\\n/g
+/** Matches pipes, redirections, substitutions and assignments, which only a POSIX shell understands. */
+const posixOnlySyntaxPattern = /[|<>(){}&]|^\w+=/m
+/** Matches the quotation marks that PowerShell treats as single quotes (`about_Quoting_Rules`). */
+const powershellQuotePattern = /['‘’‚‛]/g
+/** Matches `'@` at the start of a line, which ends a here-string of PowerShell. */
+const hereStringEndPattern = /^['‘’‚‛]@/m
+/** Matches a control character other than the line feed. */
+const controlCharacterPattern = /(?!\n)\p{Cc}/u
+// oxlint-disable-next-line no-control-regex
+const onlyAsciiPattern = /^[\0-\x7f]*$/
+
+export const joinScriptParts = (script: Script): string => script.before + script.input + script.after
+
+/**
+ * Builds a script without input from POSIX commands. It stays POSIX if PowerShell cannot run the commands.
+ */
 export function buildShellScript(commands: string, shell: Shell): Script {
-  const text = shell === 'powershell' ? convertToPowershell(commands) : null
-  return { shell: text === null ? 'posix' : shell, before: text ?? commands, input: '', after: '' }
+  const powershellCommands = shell === 'powershell' ? convertToPowershell(commands) : null
+  if (powershellCommands === null) return { shell: 'posix', before: commands, input: '', after: '' }
+  return { shell, before: powershellCommands, input: '', after: '' }
 }
 
 /**
- * Checks whether a text reaches a program unchanged when it is pasted. Terminals act on control characters,
- * such as tabs, and a line that ends a here-string would end it too early.
+ * Builds a script that passes a text to its first command. It stays POSIX if PowerShell cannot run the
+ * commands.
  */
-export const isPasteable = (text: string): boolean => !/[^\P{Cc}\n]/u.test(text) && !/^['‘’‚‛]@/m.test(text)
+export function buildScriptWithInput(commands: CommandsWithInput, shell: Shell): Script {
+  const powershellScript = shell === 'powershell' ? buildHereStringScript(commands) : null
+  return powershellScript ?? buildHereDocumentScript(commands)
+}
+
+/** Builds the POSIX form: `COMMAND <<'VALUES'`, the input, and `VALUES`. */
+function buildHereDocumentScript({ readingCommand, input, laterCommands = '' }: CommandsWithInput): Script {
+  const delimiter = pickDelimiter(input)
+  return {
+    shell: 'posix',
+    before: `${readingCommand} <<'${delimiter}'\n`,
+    input,
+    after: joinNonEmptyLines(delimiter, laterCommands),
+  }
+}
+
+/**
+ * Builds the PowerShell form: `@'`, the input, and `'@ | COMMAND`. Returns null if PowerShell cannot run the
+ * commands.
+ */
+function buildHereStringScript({
+  readingCommand,
+  input,
+  laterCommands = '',
+}: CommandsWithInput): Script | null {
+  const convertedReadingCommand = convertToPowershell(readingCommand)
+  const convertedLaterCommands = convertToPowershell(laterCommands)
+  if (convertedReadingCommand === null || convertedLaterCommands === null) return null
+  // Windows PowerShell 5 passes text to programs as ASCII unless it is told otherwise
+  // (`about_Preference_Variables`).
+  const encodingStatement = onlyAsciiPattern.test(input)
+    ? ''
+    : '$OutputEncoding = [Text.UTF8Encoding]::new()\n'
+  return {
+    shell: 'powershell',
+    before: `${encodingStatement}@'\n`,
+    input,
+    after: joinNonEmptyLines(`'@ | ${convertedReadingCommand}`, convertedLaterCommands),
+  }
+}
 
 /** Picks a delimiter for a here-document that is not a line of the text. */
 function pickDelimiter(text: string): string {
@@ -62,39 +110,33 @@ function pickDelimiter(text: string): string {
   return delimiter
 }
 
-/**
- * Windows PowerShell 5 passes text to programs as ASCII unless it is told otherwise
- * (`about_Preference_Variables`).
- */
-// oxlint-disable-next-line no-control-regex
-const getEncodingStatement = (text: string): string =>
-  /^[\0-\x7f]*$/.test(text) ? '' : '$OutputEncoding = [Text.UTF8Encoding]::new()\n'
-
-/** Builds a script in which the first command reads a text from standard input, and other commands follow. */
-export function buildScriptWithInput(
-  readingCommand: string,
-  laterCommands: string,
-  input: string,
-  shell: Shell,
-): Script {
-  const delimiter = pickDelimiter(input)
-  const [powershellReading, powershellLater] =
-    shell === 'powershell'
-      ? [convertToPowershell(readingCommand), convertToPowershell(laterCommands)]
-      : [null, null]
-  return powershellReading === null || powershellLater === null
-    ? {
-        shell: 'posix',
-        before: `${readingCommand} <<'${delimiter}'\n`,
-        input,
-        after: joinLines(delimiter, laterCommands),
-      }
-    : {
-        shell,
-        before: `${getEncodingStatement(input)}@'\n`,
-        input,
-        after: joinLines(`'@ | ${powershellReading}`, powershellLater),
-      }
+function joinNonEmptyLines(...lines: readonly string[]): string {
+  return lines.filter((line) => line !== '').join('\n')
 }
 
-const joinLines = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join('\n')
+/** Returns the same commands for PowerShell, or null if it cannot run them. */
+export function convertToPowershell(posixCommands: string): string | null {
+  const textOutsideQuotes = posixCommands.replaceAll(quotedWordOrContinuationPattern, '')
+  if (posixOnlySyntaxPattern.test(textOutsideQuotes)) return null
+  // Windows PowerShell 5 loses double quotes in arguments of programs (`about_Parsing`, "Passing arguments
+  // that contain quote characters").
+  const partsToConvert = posixCommands.match(quotedWordOrContinuationPattern) ?? []
+  if (partsToConvert.some((part) => part.includes('"'))) return null
+  return posixCommands.replaceAll(quotedWordOrContinuationPattern, (part) =>
+    part === posixContinuation ? powershellContinuation : convertQuotedWord(part),
+  )
+}
+
+/** PowerShell doubles a quote within a string, so `'it'\''s'` becomes `'it''s'`. */
+function convertQuotedWord(posixWord: string): string {
+  const content = posixWord.slice(1, -1).replaceAll(posixEscapedQuote, "'")
+  return `'${content.replaceAll(powershellQuotePattern, (quote) => quote + quote)}'`
+}
+
+/**
+ * Checks whether a text reaches a program unchanged when it is pasted. Terminals act on control characters,
+ * such as tabs, and a line that ends a here-string would end it too early.
+ */
+export function isPasteable(text: string): boolean {
+  return !controlCharacterPattern.test(text) && !hereStringEndPattern.test(text)
+}

@@ -1,81 +1,115 @@
-// Finds the common form of texts that differ only in a few known values, such as the same commands for
-// several virtual clusters. A template is found only if filling it in gives each text again, so it never
-// guesses.
+// Infers the common template of texts that differ only in a few known values, such as the same commands for
+// several virtual clusters. Filling in the template gives each text again, so it never guesses.
 
-/** A text, with the values that may set it apart from the others: `{ name: 'red' }`. */
+/**
+ * A text, with the value that each variable has in it: `{ text: 'helm status red', values: { name: 'red' }
+ * }`.
+ */
 export interface TextVariant {
   readonly text: string
   readonly values: Readonly<Record<string, string>>
 }
 
+type TemplatePiece = string | { readonly variable: string }
+
 /** Literal pieces of text, and the variables between them. */
-export type TextTemplate = readonly (string | { readonly variable: string })[]
+export type TextTemplate = readonly TemplatePiece[]
+
+/** A variant, and how far its text has been read. */
+interface Cursor extends TextVariant {
+  offset: number
+}
 
 /**
- * A space, or the line continuation that `command` prints in its place. Longer names move the line breaks.
+ * Matches a space, with the line continuation that may follow it. Commands are wrapped by length, so a
+ * variant with a longer value breaks its lines at other spaces.
  */
-const spacePattern = / (?:\\\n +)?/y
-
-function readSpace(text: string, offset: number): string {
-  spacePattern.lastIndex = offset
-  return spacePattern.exec(text)?.[0] ?? ''
-}
-
-/** Returns the template of all variants, or null if they differ in anything but their values. */
-export function findTemplate(variants: readonly TextVariant[]): TextTemplate | null {
-  const readers = variants.map((variant) => ({ ...variant, offset: 0 }))
-  const [first] = readers
-  if (!first) return null
-  // The longest value is tried first, because the namespace `red-team` begins with the name `red`.
-  const variables = Object.entries(first.values)
-    .filter(([variable, value]) => readers.some(({ values }) => values[variable] !== value))
-    .toSorted(([, left], [, right]) => right.length - left.length)
-    .map(([variable]) => variable)
-
-  const template: TextTemplate[number][] = []
-  let literal = ''
-  while (first.offset < first.text.length) {
-    const character = first.text.charAt(first.offset)
-    const variable = variables.find((name) =>
-      readers.every(({ text, offset, values }) => values[name] && text.startsWith(values[name], offset)),
-    )
-    if (variable !== undefined) {
-      template.push(literal, { variable })
-      literal = ''
-      for (const reader of readers) reader.offset += reader.values[variable]?.length ?? 0
-    } else if (readers.every(({ text, offset }) => text[offset] === character)) {
-      literal += readSpace(first.text, first.offset) || character
-      for (const reader of readers) reader.offset += readSpace(reader.text, reader.offset).length || 1
-    } else {
-      return null
-    }
-  }
-  return readers.every(({ text, offset }) => offset === text.length) ? [...template, literal] : null
-}
-
-/** Writes a template for a sentence, with its variables in capitals: `NAME-certs`. */
-export const formatProseTemplate = (template: TextTemplate): string =>
-  template.map((piece) => (typeof piece === 'string' ? piece : piece.variable.toUpperCase())).join('')
-
-/** Here-documents and comments have their own rules for quotation marks. */
-const unsupportedSyntax = /<<|(?:^|\s)#/
+const spaceOrContinuationPattern = / (?:\\\n +)?/y
+/** Matches a here-document or a comment, which have their own rules for quotation marks. */
+const unsupportedSyntaxPattern = /<<|(?:^|\s)#/
+const openingMarks = new Set(["'", '"', '('])
 
 /**
- * Writes a template as shell code that reads its variables. Their values must be plain words, because they
- * are not always quoted. Returns null if the code is not understood.
+ * Returns the template of all variants, or null if they differ in anything but their values. It reads all
+ * texts side by side: at each step, they must all continue with their value of one variable, or with the same
+ * character.
+ *
+ * For `helm status red` and `helm status blue`, the result is `['helm status ', { variable: 'name' }, '']`.
+ */
+export function findTemplate(variants: readonly TextVariant[]): TextTemplate | null {
+  const cursors = variants.map((variant): Cursor => ({ ...variant, offset: 0 }))
+  const [firstCursor] = cursors
+  if (!firstCursor) return null
+  const variables = listDifferingVariables(firstCursor, variants)
+  const pieces: TemplatePiece[] = []
+  let literal = ''
+  while (firstCursor.offset < firstCursor.text.length) {
+    const variable = variables.find((candidate) => cursors.every((cursor) => isAtValue(cursor, candidate)))
+    if (variable !== undefined) {
+      pieces.push(literal, { variable })
+      literal = ''
+      for (const cursor of cursors) cursor.offset += cursor.values[variable]?.length ?? 0
+      continue
+    }
+    const character = firstCursor.text.charAt(firstCursor.offset)
+    if (cursors.some(({ text, offset }) => text[offset] !== character)) return null
+    literal += peekLiteral(firstCursor)
+    for (const cursor of cursors) cursor.offset += peekLiteral(cursor).length
+  }
+  const areAllTextsRead = cursors.every(({ text, offset }) => offset === text.length)
+  return areAllTextsRead ? [...pieces, literal] : null
+}
+
+/**
+ * Lists the variables whose value is not the same in all variants. The longest value comes first, because the
+ * namespace `red-team` begins with the name `red`.
+ */
+function listDifferingVariables(
+  firstVariant: TextVariant,
+  variants: readonly TextVariant[],
+): readonly string[] {
+  return Object.entries(firstVariant.values)
+    .filter(([variable, value]) => variants.some(({ values }) => values[variable] !== value))
+    .toSorted(([, leftValue], [, rightValue]) => rightValue.length - leftValue.length)
+    .map(([variable]) => variable)
+}
+
+/** Checks whether the text continues with the value of a variable. An empty value never counts. */
+function isAtValue({ text, offset, values }: Cursor, variable: string): boolean {
+  const value = values[variable] ?? ''
+  return value !== '' && text.startsWith(value, offset)
+}
+
+/** Returns the next character of a text. A space includes its line continuation. */
+function peekLiteral({ text, offset }: Cursor): string {
+  spaceOrContinuationPattern.lastIndex = offset
+  return spaceOrContinuationPattern.exec(text)?.[0] ?? text.charAt(offset)
+}
+
+/** Formats a template for use within a sentence, with its variables in capitals: `NAME-certs`. */
+export function formatProseTemplate(template: TextTemplate): string {
+  return template.map((piece) => (typeof piece === 'string' ? piece : piece.variable.toUpperCase())).join('')
+}
+
+/**
+ * Formats a template as shell code that reads its variables: `${name}-certs`. Their values must be plain
+ * words, because they are not always quoted. Returns null if the code is not understood.
  */
 export function formatShellTemplate(template: TextTemplate): string | null {
-  // The quotation marks and parentheses that are open, the innermost last.
+  // This stack has the quotation marks and parentheses that are open, the innermost last.
   const openMarks: string[] = []
   let code = ''
   for (const piece of template) {
     if (typeof piece === 'string') {
-      if (unsupportedSyntax.test(piece)) return null
+      if (unsupportedSyntaxPattern.test(piece)) return null
       trackOpenMarks(piece, openMarks)
       code += piece
     } else {
       const reference = `\${${piece.variable}}`
-      code += openMarks.at(-1) === "'" ? `'"${reference}"'` : reference
+      // The shell expands nothing in single quotes, so they are closed before the reference and reopened
+      // after it.
+      const isInSingleQuotes = openMarks.at(-1) === "'"
+      code += isInSingleQuotes ? `'"${reference}"'` : reference
     }
   }
   return openMarks.length === 0 ? code : null
@@ -86,15 +120,18 @@ export function formatShellTemplate(template: TextTemplate): string | null {
  */
 function trackOpenMarks(code: string, openMarks: string[]): void {
   for (let index = 0; index < code.length; index += 1) {
-    const [character, innermost] = [code.charAt(index), openMarks.at(-1)]
-    if (innermost === "'") {
+    const character = code.charAt(index)
+    const innermostMark = openMarks.at(-1)
+    if (innermostMark === "'") {
       if (character === "'") openMarks.pop()
     } else if (character === '\\') {
+      // Skip the escaped character.
       index += 1
-    } else if (innermost === '"') {
+    } else if (innermostMark === '"') {
+      const opensSubstitution = character === '(' && code[index - 1] === '$'
       if (character === '"') openMarks.pop()
-      else if (character === '(' && code[index - 1] === '$') openMarks.push('(')
-    } else if (`'"(`.includes(character)) {
+      else if (opensSubstitution) openMarks.push('(')
+    } else if (openingMarks.has(character)) {
       openMarks.push(character)
     } else if (character === ')') {
       openMarks.pop()

@@ -1,8 +1,8 @@
 // Works out which kind of Kubernetes object a row of a pasted table, such as the output of `kubectl get`,
 // describes.
 
-/** Short names of kubectl and Flux. */
-const shortKinds: Readonly<Record<string, string>> = {
+/** The short names that kubectl and Flux accept for kinds. */
+const kindsByShortName: Readonly<Record<string, string>> = {
   po: 'pod',
   no: 'node',
   pvc: 'persistentvolumeclaim',
@@ -20,61 +20,86 @@ const shortKinds: Readonly<Record<string, string>> = {
   quota: 'resourcequota',
   limits: 'limitrange',
   hr: 'helmrelease',
+  // This is no short name. The entry keeps the plural, because the kind itself is called Endpoints.
   endpoints: 'endpoints',
 }
 
-/** Normalises a kind: `pods`, `po` and `Pod` all become `pod`. An API group is left out. */
-export function toSingularKind(kind: string): string {
-  const lowercase = kind.toLowerCase().replace(/\..*/s, '')
-  const fullName = Object.hasOwn(shortKinds, lowercase) ? shortKinds[lowercase] : undefined
-  // `policies` becomes `policy`, `ingresses` `ingress`, and `pods` `pod`.
-  return fullName ?? lowercase.replace(/ies$/, 'y').replace(/(?<=ss)es$|(?<!s)s$/, '')
-}
-
 /** The columns that identify each kind. The first match wins, so the order matters. */
-const kindByColumns: readonly (readonly [kind: string, ...titles: string[]])[] = [
-  ['helmrelease', 'READY', 'MESSAGE'],
-  ['release', 'REVISION', 'CHART'],
-  ['vcluster', 'CONNECTED'],
-  ['application', 'SYNC STATUS'],
-  ['pod', 'READY', 'STATUS', 'RESTARTS'],
-  ['node', 'ROLES'],
-  ['service', 'CLUSTER-IP'],
-  ['persistentvolume', 'CLAIM'],
-  ['persistentvolumeclaim', 'VOLUME', 'CAPACITY'],
-  ['persistentvolumeclaim', 'ACCESS MODES'],
-  ['persistentvolumeclaim', 'STORAGECLASS'],
-  ['storageclass', 'PROVISIONER'],
-  ['csidriver', 'ATTACHREQUIRED'],
-  ['priorityclass', 'GLOBAL-DEFAULT'],
-  ['ingressclass', 'CONTROLLER'],
-  ['runtimeclass', 'HANDLER'],
-  ['resourcequota', 'REQUEST', 'LIMIT'],
-  ['daemonset', 'DESIRED', 'UP-TO-DATE'],
-  ['deployment', 'UP-TO-DATE'],
-  ['replicaset', 'DESIRED'],
-  ['job', 'COMPLETIONS'],
-  ['endpointslice', 'ADDRESSTYPE'],
+const identifyingColumns: readonly { readonly kind: string; readonly columns: readonly string[] }[] = [
+  { kind: 'helmrelease', columns: ['READY', 'MESSAGE'] },
+  { kind: 'release', columns: ['REVISION', 'CHART'] },
+  { kind: 'vcluster', columns: ['CONNECTED'] },
+  { kind: 'application', columns: ['SYNC STATUS'] },
+  { kind: 'pod', columns: ['READY', 'STATUS', 'RESTARTS'] },
+  { kind: 'node', columns: ['ROLES'] },
+  { kind: 'service', columns: ['CLUSTER-IP'] },
+  { kind: 'persistentvolume', columns: ['CLAIM'] },
+  { kind: 'persistentvolumeclaim', columns: ['VOLUME', 'CAPACITY'] },
+  { kind: 'persistentvolumeclaim', columns: ['ACCESS MODES'] },
+  { kind: 'persistentvolumeclaim', columns: ['STORAGECLASS'] },
+  { kind: 'storageclass', columns: ['PROVISIONER'] },
+  { kind: 'csidriver', columns: ['ATTACHREQUIRED'] },
+  { kind: 'priorityclass', columns: ['GLOBAL-DEFAULT'] },
+  { kind: 'ingressclass', columns: ['CONTROLLER'] },
+  { kind: 'runtimeclass', columns: ['HANDLER'] },
+  { kind: 'resourcequota', columns: ['REQUEST', 'LIMIT'] },
+  { kind: 'daemonset', columns: ['DESIRED', 'UP-TO-DATE'] },
+  { kind: 'deployment', columns: ['UP-TO-DATE'] },
+  { kind: 'replicaset', columns: ['DESIRED'] },
+  { kind: 'job', columns: ['COMPLETIONS'] },
+  { kind: 'endpointslice', columns: ['ADDRESSTYPE'] },
 ]
+
+/** Matches `deployment.apps/web`, or only the name `web`. */
+const nameCellPattern = /^(?:(?<kindPrefix>[a-z][a-z0-9.-]*)\/)?(?<name>.*)$/s
+const statefulSetColumnsPattern = /NAME READY AGE\b/
+/** Matches the `.apps` in `deployment.apps`. */
+const apiGroupPattern = /\..*/s
 
 /**
  * Returns the kind and name of the object in a row. The kind comes from `kind/name`, else from the columns,
  * else from `statedKind`. It is empty if none of these shows it.
- * @param cell the cell below NAME
  * @param statedKind the kind that a command or heading above the table has
  */
 export function identifyTableRow(
-  cell: string,
-  titles: readonly string[],
+  nameCell: string,
+  columns: readonly string[],
   statedKind = '',
 ): { readonly kind: string; readonly name: string } {
-  const [, prefix, name = ''] = /^(?:([a-z][a-z0-9.-]*)\/)?(.*)$/s.exec(cell) ?? []
-  if (prefix !== undefined) return { kind: toSingularKind(prefix), name }
-  const [columnKind] =
-    kindByColumns.find(([, ...requiredTitles]) => requiredTitles.every((title) => titles.includes(title))) ??
-    []
-  const kind = columnKind ?? statedKind
+  const { kindPrefix, name = '' } = nameCellPattern.exec(nameCell)?.groups ?? {}
+  const kind = kindPrefix === undefined ? inferTableKind(columns, statedKind) : toSingularKind(kindPrefix)
+  return { kind, name }
+}
+
+function inferTableKind(tableColumns: readonly string[], statedKind: string): string {
+  const match = identifyingColumns.find(({ columns }) =>
+    columns.every((column) => tableColumns.includes(column)),
+  )
+  if (match) return match.kind
   // NAME, READY and AGE suggest a StatefulSet, but custom resources have these columns too, so a stated kind
   // comes first.
-  return { kind: kind === '' && /NAME READY AGE\b/.test(titles.join(' ')) ? 'statefulset' : kind, name }
+  if (statedKind !== '') return statedKind
+  return statefulSetColumnsPattern.test(tableColumns.join(' ')) ? 'statefulset' : ''
+}
+
+/**
+ * Returns a kind in the singular, in lower case and without its API group: `pods`, `po` and `Pod` all become
+ * `pod`.
+ */
+export function toSingularKind(kind: string): string {
+  const lowercaseKind = kind.toLowerCase().replace(apiGroupPattern, '')
+  const fullName = Object.hasOwn(kindsByShortName, lowercaseKind)
+    ? kindsByShortName[lowercaseKind]
+    : undefined
+  return fullName ?? removePluralEnding(lowercaseKind)
+}
+
+/**
+ * `policies` becomes `policy`, `ingresses` becomes `ingress`, and `pods` becomes `pod`. `ingress` stays as it
+ * is.
+ */
+function removePluralEnding(word: string): string {
+  if (word.endsWith('ies')) return word.replace(/ies$/, 'y')
+  if (word.endsWith('sses')) return word.replace(/es$/, '')
+  return word.endsWith('ss') ? word : word.replace(/s$/, '')
 }

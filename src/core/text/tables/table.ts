@@ -1,51 +1,78 @@
 // Splits the tables that kubectl, Helm, Flux and the vCluster CLI print into cells, even if pasting has
 // changed their spacing.
 
-/** The first line of a table of kubectl, Helm, Flux or the vCluster CLI. */
+/** The first line of a table, which has the title of each column. */
 export interface Heading {
   readonly line: string
   readonly titles: readonly string[]
-  /** Where each title begins. */
+  /** Where each title begins in the line. */
   readonly starts: readonly number[]
 }
 
-/** Titles of several words; all others are one word. */
+/** What separates the cells of a table. Editors and chats cause the last two forms. */
+export type Layout =
+  | 'tabs'
+  /** Each cell begins below the title of its column. */
+  | 'aligned'
+  /** Two or more spaces separate the cells. */
+  | 'gaps'
+  /** Single spaces separate the cells. */
+  | 'words'
+
+/** Matches the title of a column: one of the known titles with several words, or else a single word. */
 const titlePattern =
   /(?:LAST|FIRST) SEEN|NODE SELECTOR|CREATED AT|NOMINATED NODE|READINESS GATES|ACCESS MODES|RECLAIM POLICY|(?:SYNC|HEALTH) STATUS|APP VERSION|EXPIRES ON|VOLUME ATTRIBUTES CLASS|\S+/g
+/**
+ * Matches the ` (default)` after the name of the default class. The limit keeps the search fast in a long run
+ * of spaces.
+ */
+const defaultClassMarkPattern = /\s{1,99}\(default\)/
+/** Matches the ` (5m ago)` after a number of restarts. */
+const restartTimePattern = / \(\S+ ago\)/g
 
-/** Reads the columns in the first line of a table. */
+/** Reads the titles of the columns in the first line of a table. */
 export function readTableHeading(line: string): Heading {
   const matches = [...line.matchAll(titlePattern)]
-  return { line, titles: matches.map(([text]) => text), starts: matches.map(({ index }) => index) }
+  return { line, titles: matches.map(([title]) => title), starts: matches.map(({ index }) => index) }
 }
-
-/** Checks whether several spaces separate two words. */
-export const hasColumnGap = (line: string): boolean => /\S\s{2,}\S/.test(line)
-
-/** Checks whether no word of a row reaches into the next column. */
-export const isRowAligned = (row: string, { starts }: Heading): boolean =>
-  starts.every((start, index) => index === 0 || (row[start - 1] ?? ' ') === ' ')
-
-/**
- * How the cells are separated: by tabs, by their position below the titles, by several spaces (`gaps`), or by
- * single spaces (`words`). Editors and chats cause the last two.
- */
-export type Layout = 'tabs' | 'aligned' | 'gaps' | 'words'
 
 /** Finds out what separates the cells of these rows. */
 export function detectTableLayout(rows: readonly string[], heading: Heading): Layout {
   if (heading.line.includes('\t')) return 'tabs'
   if (hasColumnGap(heading.line) && rows.every((row) => isRowAligned(row, heading))) return 'aligned'
-  const hasGaps = (row: string): boolean =>
-    hasColumnGap(row) && readTableCells(row, heading, 'gaps').length >= heading.titles.length - 1
-  return rows.some(hasGaps) ? 'gaps' : 'words'
+  // One cell may be missing, because an empty cell disappears in the spaces around it.
+  const minCellCount = heading.titles.length - 1
+  const splitsAtMultipleSpaces = (row: string): boolean =>
+    hasColumnGap(row) && readTableCells(row, heading, 'gaps').length >= minCellCount
+  return rows.some(splitsAtMultipleSpaces) ? 'gaps' : 'words'
 }
 
-/** Returns the cells of a row, with the spaces around them. Only `tabs` and `aligned` show empty ones. */
-export function readTableCells(row: string, { starts }: Heading, layout: Layout): readonly string[] {
-  if (layout === 'tabs') return row.split('\t')
-  if (layout === 'aligned') return starts.map((start, index) => row.slice(start, starts[index + 1]))
-  // Cells that contain a space: the mark of the default class, and the time of a restart.
-  const text = row.trim().replace(/\s{1,99}\(default\)/, '(default)')
-  return layout === 'gaps' ? text.split(/\s{2,}/) : text.replaceAll(/ \(\S+ ago\)/g, '').split(/\s+/)
+export function hasColumnGap(line: string): boolean {
+  return /\S\s{2,}\S/.test(line)
+}
+
+/** Checks whether no word of a row reaches into the next column. */
+export function isRowAligned(row: string, heading: Heading): boolean {
+  return heading.starts.every((titleOffset, columnIndex) => {
+    const characterBeforeColumn = row[titleOffset - 1] ?? ' '
+    return columnIndex === 0 || characterBeforeColumn === ' '
+  })
+}
+
+/**
+ * Returns the cells of a row. With `tabs` and `aligned`, the cells are not trimmed, and empty cells are
+ * included.
+ */
+export function readTableCells(row: string, heading: Heading, separation: Layout): readonly string[] {
+  if (separation === 'tabs') return row.split('\t')
+  if (separation === 'aligned') {
+    return heading.starts.map((titleOffset, columnIndex) =>
+      row.slice(titleOffset, heading.starts[columnIndex + 1]),
+    )
+  }
+  // `(default)` is attached to the name before it, so that it does not become a cell of its own.
+  const compactRow = row.trim().replace(defaultClassMarkPattern, '(default)')
+  if (separation === 'gaps') return compactRow.split(/\s{2,}/)
+  // The time of a restart is dropped, because its words would become cells too.
+  return compactRow.replaceAll(restartTimePattern, '').split(/\s+/)
 }

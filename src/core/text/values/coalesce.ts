@@ -5,30 +5,31 @@ import { isSameJson } from './tree.ts'
 
 /**
  * Returns the values that templates see: the chart's defaults with the user's overrides, by the rules of Helm
- * 3.12 (pkg/chartutil/coalesce.go). Maps are merged deeply; anything else replaces the default, even if one
- * of both is a map, which the schema rejects later. A `null` deletes a default; without a default it stays
- * null. Inputs are never changed, and the result shares their unchanged parts.
+ * 3.12 (pkg/chartutil/coalesce.go):
+ *
+ * - Two maps are merged deeply.
+ * - A `null` deletes a default. Without a default, it stays null.
+ * - Any other override replaces the default, even with another type. The schema check rejects that later.
+ *
+ * The inputs are never changed, and the result shares their unchanged parts.
  */
 export function coalesceValues(defaults: JsonObject, overrides: JsonObject): JsonObject {
   const keys = Object.keys(overrides)
   if (keys.length === 0) return defaults
-  const merged = { ...defaults }
+  const effectiveValues = { ...defaults }
   for (const key of keys) {
-    const value = overrides[key] ?? null
-    if (!Object.hasOwn(defaults, key)) {
-      setOwnProperty(merged, key, value)
-      continue
+    const override = overrides[key] ?? null
+    const hasDefault = Object.hasOwn(defaults, key)
+    const defaultValue = hasDefault ? defaults[key] : undefined
+    if (hasDefault && override === null) {
+      delete effectiveValues[key]
+    } else if (isObject(defaultValue) && isObject(override)) {
+      setOwnProperty(effectiveValues, key, coalesceValues(defaultValue, override))
+    } else {
+      setOwnProperty(effectiveValues, key, override)
     }
-    const defaultValue = defaults[key]
-    if (value === null) delete merged[key]
-    else
-      setOwnProperty(
-        merged,
-        key,
-        isObject(value) && isObject(defaultValue) ? coalesceValues(defaultValue, value) : value,
-      )
   }
-  return merged
+  return effectiveValues
 }
 
 /**
@@ -57,34 +58,38 @@ function findNeededOverride(defaultValue: Json, value: Json): Json | undefined {
 }
 
 /**
- * Merges two values files, the second with priority: maps are merged, anything else is replaced. A null is
- * kept, because it removes a default.
+ * Merges two sets of overrides, as Helm merges two values files: maps are merged, and otherwise the second
+ * value wins. A null is kept, because it still has to remove a default.
  */
-export const mergeValues = (before: JsonObject, after: JsonObject): JsonObject =>
-  mergeValuesFiles([before, after])
+export function mergeValues(base: JsonObject, overlay: JsonObject): JsonObject {
+  return mergeValuesFiles([base, overlay])
+}
 
 /**
- * Merges any number of values files in the same way. Copies each map only once, because a text may have
- * thousands of documents.
+ * Merges any number of sets of overrides in the same way; later ones win. Each map is copied only once,
+ * because a text may have thousands of documents.
  */
-export function mergeValuesFiles(files: readonly JsonObject[]): JsonObject {
+export function mergeValuesFiles(overlays: readonly JsonObject[]): JsonObject {
   const merged: Record<string, Json> = {}
-  const copies = new Set<Json>()
-  for (const file of files) mergeInto(merged, file, copies)
+  const ownedMaps = new Set<Json>()
+  for (const overlay of overlays) applyOverlay(merged, overlay, ownedMaps)
   return merged
 }
 
-/** `copies` has the maps that we created ourselves, and so may change. All others belong to the input. */
-function mergeInto(merged: Record<string, Json>, file: JsonObject, copies: Set<Json>): void {
-  for (const [key, value] of Object.entries(file)) {
-    const existing = Object.hasOwn(merged, key) ? merged[key] : undefined
-    if (!isObject(existing) || !isObject(value)) {
-      setOwnProperty(merged, key, value)
+/**
+ * Changes `target`. `ownedMaps` has the copies that we made, which may be changed too. Any other map belongs
+ * to an input, and is copied first.
+ */
+function applyOverlay(target: Record<string, Json>, overlay: JsonObject, ownedMaps: Set<Json>): void {
+  for (const [key, value] of Object.entries(overlay)) {
+    const existingValue = Object.hasOwn(target, key) ? target[key] : undefined
+    if (!isObject(existingValue) || !isObject(value)) {
+      setOwnProperty(target, key, value)
       continue
     }
-    const copy = copies.has(existing) ? existing : { ...existing }
-    copies.add(copy)
-    mergeInto(copy, value, copies)
-    setOwnProperty(merged, key, copy)
+    const ownedMap = ownedMaps.has(existingValue) ? existingValue : { ...existingValue }
+    ownedMaps.add(ownedMap)
+    applyOverlay(ownedMap, value, ownedMaps)
+    setOwnProperty(target, key, ownedMap)
   }
 }

@@ -1,6 +1,6 @@
 import { removeFileHeader } from './file-header.ts'
 import type { Path } from '../json.ts'
-import { walkYamlKeys } from './keys-in.ts'
+import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
 import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 
 // Finds the comments of a values file, and the setting that each of them explains.
@@ -12,49 +12,30 @@ export interface SettingComment {
   readonly text: string
 }
 
-/** Returns the text of a comment line, without its leading `#`. */
-const stripCommentMark = (comment: string): string => comment.replace(/^#+ ?/, '').trimEnd()
-
+/** Comments on consecutive lines, or a single comment behind a value. */
 interface CommentBlock {
   readonly start: number
   end: number
   readonly lines: string[]
-  /** Whether the comment is on lines of its own, and does not follow a value. */
-  readonly isAlone: boolean
+  /** False if the comment follows a value. */
+  readonly isOnOwnLines: boolean
 }
 
-/** Returns the comments, with those on consecutive lines together. */
-function groupComments({ source, comments }: ValuesDocument): readonly CommentBlock[] {
-  const blocks: CommentBlock[] = []
-  for (const { start, end, isAlone, lineStart } of comments) {
-    const commentText = stripCommentMark(source.slice(start, end))
-    const last = blocks.at(-1)
-    const continuesLast = last?.isAlone && isAlone && /^\r?\n?$/.test(source.slice(last.end, lineStart))
-    if (last && continuesLast) {
-      last.lines.push(commentText)
-      last.end = end
-    } else blocks.push({ start, end, isAlone, lines: [commentText] })
-  }
-  return blocks
+/** One or more comment lines, with the path of the key or list item below them. */
+interface CommentCandidate {
+  readonly comment: YamlComment
+  readonly path: Path
 }
 
-/** The most lines that a generated comment takes. */
-const maxLines = 4
+/** The wizard wraps a comment that it generates into at most this many lines. */
+const maxGeneratedCommentLines = 4
 
-/**
- * Collects the comment lines of a text. It also adds each run of up to `maxLines` lines as one line, because
- * wizard versions up to 1.1 wrote them that way.
- */
-function collectCommentLines(text: string): ReadonlySet<string> {
-  const lines = text.split('\n').map((line) => stripCommentMark(/(?:^|\s)(#.*)/.exec(line)?.[1] ?? '').trim())
-  return new Set(
-    lines.flatMap((_, index) =>
-      Array.from({ length: maxLines }, (__, extraLines) =>
-        lines.slice(index, index + extraLines + 1).join(' '),
-      ),
-    ),
-  )
-}
+const commentMarkPattern = /^#+ ?/
+/** Matches the comment of a line, such as `# why` in `a: 1 # why`. */
+const lineCommentPattern = /(?:^|\s)(?<comment>#.*)/
+const singleLineBreakPattern = /^\r?\n?$/
+/** Matches the title that the wizard gives to a file: `For vCluster 0.36`. */
+const generatedTitlePattern = /^For vCluster [\d.]{1,12}$/
 
 /**
  * Returns the comments of a values file, or an empty list if it is unreadable.
@@ -64,38 +45,89 @@ export function findSettingComments(text: string, generatedText = ''): readonly 
   const document = text.includes('#') ? parseValuesDocumentCached(removeFileHeader(text)) : null
   if (!document) return []
   const keys = [...walkYamlKeys(document.root)]
-  const generatedLines = collectCommentLines(generatedText)
-  return groupComments(document).flatMap(({ start, end, lines, isAlone }) => {
-    const commentText = lines
-      // The title line `For vCluster 0.36` is ours too.
-      .filter((line) => !generatedLines.has(line.trim()) && !/^For vCluster [\d.]{1,12}$/.test(line))
-      .join('\n')
-      .trim()
-    const explainedKey = isAlone
-      ? keys.find(({ at: keyOffset }) => keyOffset > end)
-      : keys.findLast(({ at: keyOffset }) => keyOffset < start)
-    return commentText === '' ? [] : [{ path: explainedKey?.path ?? null, text: commentText }]
-  })
+  const generatedLines = collectGeneratedLines(generatedText)
+  const isByUser = (line: string): boolean =>
+    !generatedLines.has(line.trim()) && !generatedTitlePattern.test(line)
+  const settingComments: SettingComment[] = []
+  for (const block of groupComments(document)) {
+    const userText = block.lines.filter(isByUser).join('\n').trim()
+    if (userText === '') continue
+    settingComments.push({ path: findExplainedKey(block, keys)?.path ?? null, text: userText })
+  }
+  return settingComments
 }
 
 /**
- * Returns the comments on lines of their own, each with the path of the key or list item that follows it. A
- * comment may be wrapped, so a line is listed alone, and again extended by each of the next comment lines, up
- * to `maxLines`.
+ * A comment on lines of its own explains the next key. A comment behind a value explains the key before it.
  */
-export function pairCommentsWithKeys(
-  document: ValuesDocument,
-): readonly { readonly comment: YamlComment; readonly path: Path }[] {
-  const keys = walkYamlKeys(document.root)
-  let next = keys.next()
-  return document.comments.flatMap((comment, index) => {
-    if (!comment.isAlone) return []
-    // Advance to the first key after the comment. `at` is the offset of a key.
-    while (next.done !== true && next.value.at < comment.end) next = keys.next()
-    if (next.done === true) return []
-    const { path, at: keyOffset } = next.value
-    return document.comments
-      .slice(index, index + maxLines)
-      .flatMap(({ end }) => (end <= keyOffset ? [{ comment: { ...comment, end }, path }] : []))
-  })
+function findExplainedKey(block: CommentBlock, keys: readonly WrittenKey[]): WrittenKey | undefined {
+  if (block.isOnOwnLines) return keys.find((key) => key.at > block.end)
+  return keys.findLast((key) => key.at < block.start)
+}
+
+/** Returns the comments of a document, with those on consecutive lines together. */
+function groupComments({ source, comments }: ValuesDocument): readonly CommentBlock[] {
+  const blocks: CommentBlock[] = []
+  for (const { start, end, isAlone, lineStart } of comments) {
+    const commentText = stripCommentMark(source.slice(start, end))
+    const lastBlock = blocks.at(-1)
+    const continuesLastBlock =
+      isAlone &&
+      lastBlock?.isOnOwnLines &&
+      singleLineBreakPattern.test(source.slice(lastBlock.end, lineStart))
+    if (continuesLastBlock) {
+      lastBlock.lines.push(commentText)
+      lastBlock.end = end
+    } else {
+      blocks.push({ start, end, isOnOwnLines: isAlone, lines: [commentText] })
+    }
+  }
+  return blocks
+}
+
+/**
+ * Collects the comment lines of a generated text, each alone and joined with the lines after it: `# a` and
+ * `# b` give `a`, `a b` and `b`. The joined forms are needed because versions up to 1.1 of the wizard did not
+ * wrap comments.
+ */
+function collectGeneratedLines(generatedText: string): ReadonlySet<string> {
+  const commentTexts = generatedText.split('\n').map(extractCommentText)
+  const generatedLines = new Set<string>()
+  for (const firstIndex of commentTexts.keys()) {
+    for (let lineCount = 1; lineCount <= maxGeneratedCommentLines; lineCount++) {
+      generatedLines.add(commentTexts.slice(firstIndex, firstIndex + lineCount).join(' '))
+    }
+  }
+  return generatedLines
+}
+
+/** Returns the text of the comment on a line. It is empty if the line has no comment. */
+function extractCommentText(line: string): string {
+  const comment = lineCommentPattern.exec(line)?.groups?.['comment'] ?? ''
+  return stripCommentMark(comment).trim()
+}
+
+function stripCommentMark(comment: string): string {
+  return comment.replace(commentMarkPattern, '').trimEnd()
+}
+
+/**
+ * Lists every range of comment lines above a key that could be one generated comment, so that the caller can
+ * look each of them up. We cannot tell where a wrapped comment ends, so the ranges overlap: two lines above a
+ * key give line 1, lines 1 to 2, and line 2.
+ */
+export function pairCommentsWithKeys({ root, comments }: ValuesDocument): readonly CommentCandidate[] {
+  const candidates: CommentCandidate[] = []
+  // Keys and comments are both in the order of the text, so one pass over each is enough.
+  const keys = walkYamlKeys(root)
+  let nextKey = keys.next().value
+  for (const [index, comment] of comments.entries()) {
+    if (!comment.isAlone) continue
+    while (nextKey && nextKey.at < comment.end) nextKey = keys.next().value
+    if (!nextKey) break
+    for (const { end } of comments.slice(index, index + maxGeneratedCommentLines)) {
+      if (end <= nextKey.at) candidates.push({ comment: { ...comment, end }, path: nextKey.path })
+    }
+  }
+  return candidates
 }

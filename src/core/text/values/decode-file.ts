@@ -15,9 +15,12 @@ export interface DecodedFile {
   readonly hasByteOrderMark?: true
 }
 
+type ByteOrder = 'little-endian' | 'big-endian'
+
+const firstSpecialByte = 0x80
 /**
- * The characters 0x80 to 0x9f of Windows-1252; 0 for those that it does not have. All others are the same as
- * in Unicode.
+ * The Unicode code points of the bytes 0x80 to 0x9f in Windows-1252. An unassigned byte gets 0, a control
+ * character, so that a file with it counts as binary.
  */
 const windows1252CodePoints = [
   0x20ac, 0, 0x201a, 0x0192, 0x201e, 0x2026, 0x2020, 0x2021, 0x02c6, 0x2030, 0x0160, 0x2039, 0x0152, 0,
@@ -25,13 +28,21 @@ const windows1252CodePoints = [
   0x0153, 0, 0x017e, 0x0178,
 ]
 
+const utf8ByteOrderMark = [0xef, 0xbb, 0xbf]
+const littleEndianMark = [0xff, 0xfe]
+const bigEndianMark = [0xfe, 0xff]
+/** The decoder writes this character for bytes that are not valid UTF-8. */
+const replacementCharacter = '\ufffd'
+const replacementCharacterBytes = [0xef, 0xbf, 0xbd]
+
 /**
- * Almost any bytes are characters of Windows-1252, so only control characters tell that they are not text.
+ * The characters that show that a file is not text. Almost any bytes are valid in Windows-1252, so there
+ * every control character counts, except for white space.
  */
-const binaryPatterns: Readonly<Record<FileEncoding, RegExp>> = {
+const binaryPatternsByEncoding: Readonly<Record<FileEncoding, RegExp>> = {
   'utf-8': /\0/,
   'utf-16': /\0/,
-  'windows-1252': /[^\P{Cc}\t\n\f\r]/u,
+  'windows-1252': /(?![\t\n\f\r])\p{Cc}/u,
 }
 
 /**
@@ -39,47 +50,58 @@ const binaryPatterns: Readonly<Record<FileEncoding, RegExp>> = {
  * mark. Returns null if it is not text.
  */
 export function decodeFile(bytes: Uint8Array): DecodedFile | null {
-  const byteOrder = detectByteOrder(bytes)
-  const decoded: DecodedFile = byteOrder
-    ? { text: decodeUtf16(bytes, byteOrder), encoding: 'utf-16' }
+  const byteOrder = detectUtf16ByteOrder(bytes)
+  const isTruncatedUtf16 = byteOrder !== null && bytes.length % 2 === 1
+  if (isTruncatedUtf16) return null
+  const { text: textWithMark, encoding } = byteOrder
+    ? decodeUtf16(bytes, byteOrder)
     : decodeUtf8OrWindows(bytes)
-  const text = decoded.text.replace(/^\ufeff/, '')
-  const isTruncated = byteOrder !== null && bytes.length % 2 === 1
-  if (isTruncated || binaryPatterns[decoded.encoding].test(text)) return null
-  const hasUtf8Mark =
-    decoded.encoding === 'utf-8' && bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf
-  return { ...decoded, text, ...(hasUtf8Mark && { hasByteOrderMark: true }) }
+  const text = textWithMark.replace(/^\ufeff/, '')
+  if (binaryPatternsByEncoding[encoding].test(text)) return null
+  const hasUtf8Mark = encoding === 'utf-8' && hasBytes(bytes, utf8ByteOrderMark)
+  return hasUtf8Mark ? { text, encoding, hasByteOrderMark: true } : { text, encoding }
 }
 
 /**
- * Returns the byte order if the file is UTF-16, else null. Redirected output of Windows PowerShell has a byte
- * order mark. Without one, the zero byte of a first ASCII character shows the order.
+ * Returns null if the file is not UTF-16. Redirected output of Windows PowerShell has a byte order mark.
+ * Without one, the zero byte of a first ASCII character shows the order.
  */
-function detectByteOrder(bytes: Uint8Array): 'le' | 'be' | null {
-  const [first, second] = bytes
-  if (first === 0xff && second === 0xfe) return 'le'
-  if (first === 0xfe && second === 0xff) return 'be'
-  const hasOneZeroByte = (first === 0) !== (second === 0)
-  if (bytes.length < 2 || bytes.length % 2 === 1 || !hasOneZeroByte) return null
-  return first === 0 ? 'be' : 'le'
+function detectUtf16ByteOrder(bytes: Uint8Array): ByteOrder | null {
+  if (hasBytes(bytes, littleEndianMark)) return 'little-endian'
+  if (hasBytes(bytes, bigEndianMark)) return 'big-endian'
+  if (bytes.length < 2 || bytes.length % 2 === 1) return null
+  const [firstByte, secondByte] = bytes
+  if (firstByte === 0 && secondByte !== 0) return 'big-endian'
+  if (firstByte !== 0 && secondByte === 0) return 'little-endian'
+  return null
 }
 
-function decodeUtf16(bytes: Uint8Array, byteOrder: 'le' | 'be'): string {
+function decodeUtf16(bytes: Uint8Array, byteOrder: ByteOrder): DecodedFile {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const parts: string[] = []
-  for (let offset = 0; offset + 1 < bytes.length; offset += 2)
-    parts.push(String.fromCharCode(view.getUint16(offset, byteOrder === 'le')))
-  return parts.join('')
+  const characters: string[] = []
+  for (let offset = 0; offset + 1 < bytes.length; offset += 2) {
+    characters.push(String.fromCharCode(view.getUint16(offset, byteOrder === 'little-endian')))
+  }
+  return { text: characters.join(''), encoding: 'utf-16' }
 }
 
 function decodeUtf8OrWindows(bytes: Uint8Array): DecodedFile {
   const text = decodeUtf8(bytes)
-  // U+FFFD means invalid UTF-8, unless the file itself contains that character, as the bytes EF BF BD (239,
-  // 191, 189).
-  const isValid = !text.includes('\ufffd') || bytes.join().includes('239,191,189')
-  if (isValid) return { text, encoding: 'utf-8' }
-  const characters = Array.from(bytes, (byte) =>
-    String.fromCharCode(windows1252CodePoints[byte - 0x80] ?? byte),
-  )
-  return { text: characters.join(''), encoding: 'windows-1252' }
+  // A replacement character is no sign of invalid UTF-8 if the file itself contains one.
+  const isValidUtf8 =
+    !text.includes(replacementCharacter) ||
+    bytes.some((_, offset) => hasBytes(bytes, replacementCharacterBytes, offset))
+  if (isValidUtf8) return { text, encoding: 'utf-8' }
+  return { text: Array.from(bytes, decodeWindows1252Byte).join(''), encoding: 'windows-1252' }
+}
+
+function decodeWindows1252Byte(byte: number): string {
+  // Any byte outside the table has the same number as its character in Unicode.
+  const specialCodePoint = windows1252CodePoints[byte - firstSpecialByte]
+  return String.fromCharCode(specialCodePoint ?? byte)
+}
+
+/** Checks whether a sequence of bytes stands at an offset, by default at the start. */
+function hasBytes(bytes: Uint8Array, sequence: readonly number[], offset = 0): boolean {
+  return sequence.every((byte, index) => bytes[offset + index] === byte)
 }

@@ -14,11 +14,13 @@ export interface FileHeader {
   readonly zones: number | null
   readonly name: string
   readonly namespace: string
-  /** The IDs of the starting point and its options. */
+  /** The ID of the starting point, followed by the IDs of its options: `['ha', 'offline']`. */
   readonly origin: readonly string[]
 }
 
-const platformWords: Readonly<Record<string, string>> = {
+type WordsById = Readonly<Record<string, string>>
+
+const wordsByPlatform: WordsById = {
   eks: 'on Amazon EKS',
   gke: 'on Google GKE',
   aks: 'on Azure AKS',
@@ -31,7 +33,7 @@ const platformWords: Readonly<Record<string, string>> = {
   other: 'on another platform',
 }
 
-const startWords: Readonly<Record<string, string>> = {
+const wordsByStartingPoint: WordsById = {
   ha: 'Highly available',
   'try-out': 'Small',
   'throw-away': 'Throw-away',
@@ -47,104 +49,10 @@ const startWords: Readonly<Record<string, string>> = {
   'docker-workers': 'Three nodes',
 }
 
-const optionWords: Readonly<Record<string, string>> = {
+const wordsByOption: WordsById = {
   offline: 'no internet',
   rootless: 'non-root',
   untrusted: 'hardened',
-}
-
-const findMentionedIds = (table: Readonly<Record<string, string>>, text: string): readonly string[] =>
-  Object.keys(table).filter((id) => text.includes(table[id] ?? id))
-
-/** The two lines are matched separately, because the user may write comments between them. */
-const versionLine = /^(#.{0,100}(?:,|For) vCluster )(\d+\.\d+)(\.[\w.+-]{1,60}) *(?=\r?$)/m
-const nameLine = /^# ?Name ([a-z\d.-]{1,63}), namespace ([a-z\d-]{1,63})((?:, [\w -]{1,40}){0,8})\. *\r?\n/m
-
-// Release 1.3 wrote three lines below the title: `# Chart 0.38.0, platform eks.`, `# Release a, namespace b.`
-// and `# Started from ha.`
-const chartLine = /# ?Chart (\d[\w.+-]{2,60})(?:, platform ([a-z\d-]{1,20}))?(?:, zones ([1-9]\d?))?\./
-const releaseLine = /# ?Release ([a-z\d.-]{1,63}), namespace ([a-z\d-]{1,63})\./
-const originLine = /# ?Started from ([a-z\d, -]{1,100})\./
-const headerLines = new RegExp(
-  `^${chartLine.source}\\s*${releaseLine.source}(?:\\s*${originLine.source})? *\\r?\\n`,
-  'm',
-)
-
-/** The first line of a starting point, which becomes that of the header: `# Small, vCluster 0.38`. */
-const titleLine = /^(#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
-
-export function readFileHeader(text: string): FileHeader | null {
-  // `facts` is the rest of the second line, such as `, 3 zones`.
-  const [, name, namespace = '', facts = ''] = nameLine.exec(text) ?? []
-  const [, title = '', minor, patch] = (name ? versionLine.exec(text) : null) ?? []
-  if (!name || !minor) return readOldHeader(text)
-  // Returns a list with the first ID that is mentioned, or an empty one.
-  const findStatedId = (table: typeof startWords): readonly string[] =>
-    [...findMentionedIds(table, facts), ...findMentionedIds(table, title)].slice(0, 1)
-  const zones = Number(/\b([1-9]\d?) zone/.exec(facts)?.[1]) || null
-  return {
-    version: minor + patch,
-    platform: findStatedId(platformWords)[0] ?? null,
-    zones,
-    name,
-    namespace,
-    origin: [...findStatedId(startWords), ...findMentionedIds(optionWords, facts)],
-  }
-}
-
-function readOldHeader(text: string): FileHeader | null {
-  const [, version, platform = null, zones, name = '', namespace = '', origin] = headerLines.exec(text) ?? []
-  return version
-    ? {
-        version,
-        platform,
-        zones: zones ? Number(zones) : null,
-        name,
-        namespace,
-        origin: origin?.split(', ') ?? [],
-      }
-    : null
-}
-
-/**
- * Removes the header, except for the title, which loses its patch release: `# Small, vCluster 0.38.0` becomes
- * `# Small, vCluster 0.38`.
- */
-export function removeFileHeader(text: string): string {
-  const rest = nameLine.test(text) ? text.replace(nameLine, '').replace(versionLine, '$1$2') : text
-  return rest.replaceAll(new RegExp(headerLines, 'gm'), '')
-}
-
-const serializeFacts = ({ platform, zones, name, namespace, origin }: FileHeader): string =>
-  JSON.stringify([platform, zones || null, name, namespace, origin])
-
-/**
- * Replaces or adds the header. It is left out if a name is invalid, so that a line break in a name cannot
- * inject values.
- */
-export function setFileHeader(text: string, header: FileHeader): string {
-  const { version, platform, zones, name, namespace, origin } = header
-  const oldHeader = readFileHeader(text)
-  if (oldHeader && serializeFacts(oldHeader) === serializeFacts(header))
-    return setHeaderVersion(text, version)
-  const rest = removeFileHeader(text)
-  const [oldTitle = '', title = '# For vCluster '] = titleLine.exec(rest) ?? []
-  // Only what the title does not say goes into the second line. Empty facts are dropped.
-  const omitIfInTitle = (words = ''): string => (title.includes(words) ? '' : words)
-  const start = omitIfInTitle(startWords[origin[0] ?? ''])
-  const facts = [
-    `# Name ${name}, namespace ${namespace}`,
-    omitIfInTitle(platformWords[platform ?? '']),
-    zones && (zones === 1 ? '1 zone' : `${zones} zones`),
-    start && `from ${start}`,
-    ...origin.map((id) => optionWords[id]),
-  ]
-  const eol = text.includes('\r\n') ? '\r\n' : '\n'
-  const [firstLine, secondLine] = [title + version, `${facts.filter(Boolean).join(', ')}.${eol}`]
-  const isValid =
-    versionLine.exec(firstLine)?.[0] === firstLine && nameLine.exec(secondLine)?.[0] === secondLine
-  // Without an old title, `oldTitle` is empty, so the header goes to the start.
-  return isValid ? rest.replace(oldTitle, () => firstLine + eol + secondLine) : rest
 }
 
 /**
@@ -153,15 +61,163 @@ export function setFileHeader(text: string, header: FileHeader): string {
  */
 export const chartVersionCommentPrefix = '# Chart version: '
 
+const defaultTitle = '# For vCluster '
+
+// The two lines of the header are matched separately, because the user may write comments between them.
+
+/** Matches the first line, such as `# Small, vCluster 0.38.0`: the title, the minor `0.38`, and `.0`. */
+const versionLinePattern =
+  /^(?<title>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
+/**
+ * Matches the second line, such as `# Name shop, namespace team, 3 zones.`, whose details are `, 3 zones`.
+ */
+const nameLinePattern =
+  /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
+/** Matches the first line of a starting point, which has only the minor: `# Small, vCluster 0.38`. */
+const titleLinePattern = /^(?<title>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
+const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
+const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
+const trailingVersionPattern = /[\d.]+(?=\s*$)/
+
+// Version 1.3 of the wizard wrote a legacy header: these three lines below the title, of which the last is
+// optional.
+
+/** Matches `# Chart 0.38.0, platform eks, zones 3.` */
+const legacyChartPattern =
+  /# ?Chart (?<version>\d[\w.+-]{2,60})(?:, platform (?<platform>[a-z\d-]{1,20}))?(?:, zones (?<zones>[1-9]\d?))?\./
+/** Matches `# Release shop, namespace team.` */
+const legacyReleasePattern = /# ?Release (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})\./
+/** Matches `# Started from ha, offline.` */
+const legacyStartPattern = /# ?Started from (?<ids>[a-z\d, -]{1,100})\./
+const legacyHeaderPattern = new RegExp(
+  `^${legacyChartPattern.source}\\s*${legacyReleasePattern.source}(?:\\s*${legacyStartPattern.source})? *\\r?\\n`,
+  'm',
+)
+
+/** Reads the header in the current or the legacy format. Returns null if the text has none. */
+export function readFileHeader(text: string): FileHeader | null {
+  return readCurrentHeader(text) ?? readLegacyHeader(text)
+}
+
+function readCurrentHeader(text: string): FileHeader | null {
+  const { name, namespace = '', details = '' } = nameLinePattern.exec(text)?.groups ?? {}
+  if (!name) return null
+  const { title = '', minor, patchSuffix = '' } = versionLinePattern.exec(text)?.groups ?? {}
+  if (!minor) return null
+  const findIdInEitherLine = (wordsById: WordsById): string | undefined =>
+    listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, title)[0]
+  const startingPointId = findIdInEitherLine(wordsByStartingPoint)
+  const optionIds = listMentionedIds(wordsByOption, details)
+  const zoneCount = zoneCountPattern.exec(details)?.groups?.['zoneCount']
+  return {
+    version: minor + patchSuffix,
+    platform: findIdInEitherLine(wordsByPlatform) ?? null,
+    zones: zoneCount ? Number(zoneCount) : null,
+    name,
+    namespace,
+    origin: startingPointId ? [startingPointId, ...optionIds] : optionIds,
+  }
+}
+
+function listMentionedIds(wordsById: WordsById, text: string): readonly string[] {
+  return Object.entries(wordsById)
+    .filter(([, words]) => text.includes(words))
+    .map(([id]) => id)
+}
+
+function readLegacyHeader(text: string): FileHeader | null {
+  const {
+    version,
+    platform,
+    zones,
+    name = '',
+    namespace = '',
+    ids,
+  } = legacyHeaderPattern.exec(text)?.groups ?? {}
+  if (!version) return null
+  return {
+    version,
+    platform: platform ?? null,
+    zones: zones ? Number(zones) : null,
+    name,
+    namespace,
+    origin: ids?.split(', ') ?? [],
+  }
+}
+
+/**
+ * Removes the header, except for its first line, whose version is cut to the minor:
+ * `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`.
+ */
+export function removeFileHeader(text: string): string {
+  const withoutCurrentHeader = nameLinePattern.test(text)
+    ? text.replace(nameLinePattern, '').replace(versionLinePattern, '$<title>$<minor>')
+    : text
+  return withoutCurrentHeader.replaceAll(new RegExp(legacyHeaderPattern, 'gm'), '')
+}
+
+/**
+ * Replaces or adds the header. It is left out if a name is invalid, so that a line break in a name cannot
+ * inject values.
+ */
+export function setFileHeader(text: string, header: FileHeader): string {
+  const existingHeader = readFileHeader(text)
+  if (existingHeader && isSameExceptVersion(existingHeader, header))
+    return setHeaderVersion(text, header.version)
+
+  const textWithoutHeader = removeFileHeader(text)
+  const titleMatch = titleLinePattern.exec(textWithoutHeader)
+  const title = titleMatch?.groups?.['title'] ?? defaultTitle
+  const eol = text.includes('\r\n') ? '\r\n' : '\n'
+  const versionLine = title + header.version
+  const nameLine = formatNameLine(header, title) + eol
+  const canBeReadBack =
+    matchesCompletely(versionLinePattern, versionLine) && matchesCompletely(nameLinePattern, nameLine)
+  if (!canBeReadBack) return textWithoutHeader
+  const headerText = versionLine + eol + nameLine
+  return titleMatch
+    ? textWithoutHeader.replace(titleMatch[0], () => headerText)
+    : headerText + textWithoutHeader
+}
+
+/** Formats the second line of the header. It leaves out what the title says already. */
+function formatNameLine(header: FileHeader, title: string): string {
+  const { name, namespace, platform, zones } = header
+  const [startingPointId = ''] = header.origin
+  const platformText = wordsByPlatform[platform ?? '']
+  const startingPointText = wordsByStartingPoint[startingPointId]
+  const parts = [`# Name ${name}, namespace ${namespace}`]
+  if (platformText && !title.includes(platformText)) parts.push(platformText)
+  if (zones) parts.push(zones === 1 ? '1 zone' : `${zones} zones`)
+  if (startingPointText && !title.includes(startingPointText)) parts.push(`from ${startingPointText}`)
+  for (const id of header.origin) {
+    const optionText = wordsByOption[id]
+    if (optionText) parts.push(optionText)
+  }
+  return `${parts.join(', ')}.`
+}
+
+function matchesCompletely(pattern: RegExp, line: string): boolean {
+  return pattern.exec(line)?.[0] === line
+}
+
+function isSameExceptVersion(left: FileHeader, right: FileHeader): boolean {
+  // Zero zones are not written, so they equal null.
+  const serialize = (header: FileHeader): string =>
+    JSON.stringify([header.platform, header.zones || null, header.name, header.namespace, header.origin])
+  return serialize(left) === serialize(right)
+}
+
 /**
  * Sets the version in the header and title of one of our downloads. A text without a header stays as it is.
  */
 export function setHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
-  if (!header || !/^\d+\.\d+\.[\w.+-]+$/.test(version)) return text
-  // `headerLines` matches the old format of release 1.3.
-  if (!headerLines.test(text)) return text.replace(versionLine, (_, title: string) => title + version)
+  if (!header || !fullVersionPattern.test(version)) return text
+  const isLegacyHeader = legacyHeaderPattern.test(text)
+  if (!isLegacyHeader) return text.replace(versionLinePattern, `$<title>${version}`)
+  const minor = version.split('.', 2).join('.')
   return text
-    .replace(headerLines, (lines) => lines.replace(header.version, version))
-    .replace(titleLine, (line) => line.replace(/[\d.]+(?=\s*$)/, version.split('.', 2).join('.')))
+    .replace(legacyHeaderPattern, (headerText) => headerText.replace(header.version, version))
+    .replace(titleLinePattern, (titleLine) => titleLine.replace(trailingVersionPattern, minor))
 }

@@ -3,7 +3,7 @@ import type { YamlNode } from './nodes.ts'
 
 /** A key or list item in a YAML text. */
 export interface WrittenKey {
-  /** The offset at which it starts. */
+  /** Where the key or the item starts in the text. */
   readonly at: number
   readonly path: Path
   readonly value: YamlNode
@@ -14,8 +14,9 @@ export function* walkYamlKeys(
   node: YamlNode | null,
   parentPath: Path = [],
 ): Generator<WrittenKey, undefined> {
-  for (const [index, { keyNode, key, start, value }] of (node?.children ?? []).entries()) {
-    // A list item has no key node.
+  const children = node?.children ?? []
+  for (const [index, { keyNode, key, start, value }] of children.entries()) {
+    // A list item has no key node, so its index goes into the path.
     const path = [...parentPath, keyNode ? key : String(index)]
     yield { at: start, path, value }
     yield* walkYamlKeys(value, path)

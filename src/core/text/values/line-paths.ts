@@ -4,26 +4,34 @@ import { walkYamlKeys } from './keys-in.ts'
 import { findLineIndex, indexTextPositions } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'
 
-/**
- * The path of the key that each line of a YAML text belongs to. A line without a key, such as one in a
- * multi-line string, belongs to the key above it. Returns null if the text is unreadable.
- */
-export const findLinePaths = memoizeRecent(readLinePaths, /* cacheSize */ 2)
+/** Matches a line that is neither blank nor a comment. */
+const contentLinePattern = /^ *[^\s#]/m
 
-function readLinePaths(text: string): readonly Path[] | null {
+/**
+ * Returns one path for each line of a YAML text: that of the key to which the line belongs. A line without a
+ * key, such as one in a multi-line string, belongs to the key above it. Returns null if the text is
+ * unreadable.
+ */
+export const findLinePaths = memoizeRecent(listPathsUncached, /* cacheSize */ 2)
+
+function listPathsUncached(text: string): readonly Path[] | null {
   const roots = parseYamlRoots(text)
-  if (roots.length === 0 && /^ *[^\s#]/m.test(text)) return null
+  const isUnreadable = roots.length === 0 && contentLinePattern.test(text)
+  if (isUnreadable) return null
   const { lineStarts } = indexTextPositions(text)
-  const pathsByLine = new Map<number, Path>()
-  // The end of the last value in braces or brackets.
-  let flowEnd = 0
-  for (const { at: keyOffset, path, value } of roots.flatMap((root) => [...walkYamlKeys(root)])) {
-    // The line `labels: {app: a, team: b}` belongs to `labels`.
-    if (keyOffset < flowEnd) continue
-    if (value.isFlow) flowEnd = value.end
-    pathsByLine.set(findLineIndex(lineStarts, keyOffset), path)
+  const keys = roots.flatMap((root) => [...walkYamlKeys(root)])
+  const keyPathsByLineIndex = new Map<number, Path>()
+  let bracketedValueEnd = 0
+  for (const key of keys) {
+    // Keys in braces or brackets are skipped: the line `labels: {app: a, team: b}` belongs to `labels`.
+    if (key.at < bracketedValueEnd) continue
+    if (key.value.isFlow) bracketedValueEnd = key.value.end
+    keyPathsByLineIndex.set(findLineIndex(lineStarts, key.at), key.path)
   }
   const paths: Path[] = []
-  for (const index of lineStarts.keys()) paths.push(pathsByLine.get(index) ?? paths.at(-1) ?? [])
+  for (const lineIndex of lineStarts.keys()) {
+    const pathOfLineAbove = paths.at(-1) ?? []
+    paths.push(keyPathsByLineIndex.get(lineIndex) ?? pathOfLineAbove)
+  }
   return paths
 }

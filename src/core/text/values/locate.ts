@@ -1,39 +1,58 @@
 import type { Path } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
-import { findChildrenAlongPath } from './nodes.ts'
-import { indexTextPositions, type TextSpan } from './positions.ts'
+import { findChildrenAlongPath, type YamlChild, type YamlNode } from './nodes.ts'
+import { type Extent, indexTextPositions, type TextSpan } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'
 
-/**
- * A place in a text, and how many segments of the path it covers: fewer than all if only an ancestor exists.
- */
+/** The lines and columns of a path in a text, or of its nearest ancestor. */
 export interface LocatedSpan extends TextSpan {
+  /**
+   * How many keys of the path the text has. It is less than the length of the path if only an ancestor
+   * exists.
+   */
   readonly depth: number
 }
 
-/** Finds a path, or its nearest ancestor, in a YAML text; null if only the root exists. */
+/** Finds a path, or its nearest ancestor, in a YAML text. Returns null if not even its first key exists. */
 export type Locator = (path: Path) => LocatedSpan | null
 
 /**
- * Returns a function that finds the line and column of a path in a YAML text. For an unreadable text, it
- * always returns null.
+ * Returns a function that finds the line and column of a path in a YAML text. For an unreadable text, that
+ * function always returns null.
  */
-export const createYamlLocator = memoizeRecent(buildLocator)
+export const createYamlLocator = memoizeRecent(createLocatorUncached)
 
-function buildLocator(text: string): Locator {
+function createLocatorUncached(text: string): Locator {
   const roots = parseYamlRoots(text)
-  const { span } = indexTextPositions(text)
+  const positions = indexTextPositions(text)
   return (path) => {
-    // If several documents have the path, the last one wins, as in Helm.
-    const entries = roots
-      .map((root) => findChildrenAlongPath(root, path))
-      .reduce((longest, candidate) => (candidate.length >= longest.length ? candidate : longest), [])
-    const entry = entries.at(-1)
-    if (!entry) return null
-    const { keyNode, value } = entry
-    // The span runs from the key, without its anchor or tag (`body`), to the end of the value's text. A list
-    // item has no key, and an empty one consists of its dash.
-    const start = keyNode?.startAfterAnchorAndTag ?? Math.max(entry.start, value.unquotedStart)
-    return { ...span(start, Math.max(start, value.unquotedEnd)), depth: entries.length }
+    const childrenOnPath = findLongestMatch(roots, path)
+    const deepestChild = childrenOnPath.at(-1)
+    if (!deepestChild) return null
+    const { start, end } = getChildRange(deepestChild)
+    return { ...positions.span(start, end), depth: childrenOnPath.length }
   }
+}
+
+/**
+ * Returns one map entry or list item for each key of the path, from the document that has the most of these
+ * keys. Among equal documents, the last one wins, as in Helm.
+ */
+function findLongestMatch(roots: readonly YamlNode[], path: Path): readonly YamlChild[] {
+  let longestMatch: readonly YamlChild[] = []
+  for (const root of roots) {
+    const match = findChildrenAlongPath(root, path)
+    if (match.length >= longestMatch.length) longestMatch = match
+  }
+  return longestMatch
+}
+
+/**
+ * Returns the range from the key to the end of the value. A list item has no key, so its range starts at its
+ * value. An empty value has the offsets -1, so the range is then empty, and lies at the key or dash.
+ */
+function getChildRange(child: YamlChild): Extent {
+  const { keyNode, value } = child
+  const start = keyNode ? keyNode.startAfterAnchorAndTag : Math.max(child.start, value.unquotedStart)
+  return { start, end: Math.max(start, value.unquotedEnd) }
 }

@@ -1,61 +1,18 @@
-import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
+import type { Json, JsonObject, Path } from '../json.ts'
+import {
+  listActionMasks,
+  maskTemplateActions,
+  restoreActionsInText,
+  restoreActionsInValue,
+} from './mask-actions.ts'
 import { findYamlNode, findRepeatedKeys } from './nodes.ts'
 import { patchValuesText } from './patch-text.ts'
-import { parseValuesDocument } from './read-document.ts'
-import { isSameJson, getAtPath, isPathPrefix, read, setAtPath } from './tree.ts'
+import { parseValuesDocument, type ValuesDocument } from './read-document.ts'
+import { isSameJson, getAtPath, doPathsOverlap, read, setAtPath } from './tree.ts'
 
 // Some values are texts with Kubernetes manifests, which may be Go templates. This file reads and edits them
-// without rendering: each action (`{{ … }}`) is replaced by a mask, so that the text parses as YAML, and is
-// restored afterwards.
-
-/**
- * Matches a comment or an action of a template. It also matches text that looks like a mask, so that this is
- * restored as it was.
- */
-const actionPattern = /\{\{-? ?\/\*[^{}]*\}\}|\{\{(?:"(?:[^"\\\n]|\\.)*"|[^"\\{}])*\}\}|__MASK/g
-const maskPattern = /__MASK(\d+)_/g
-
-/**
- * Turns a template into YAML. `__MASK0_` stands for the first action, and `__MASK_` marks a character that
- * was added.
- *
- *     {{- if $on }}              #__MASK___MASK0_
- *     name: {{ $name }}-etcd     name: __MASK1_-etcd
- *     value:{{ $list }}          value: __MASK___MASK2_
- */
-function maskActions(text: string) {
-  const actions: string[] = []
-  const yaml = text
-    .replace(actionPattern, (action) => {
-      actions.push(action)
-      return `__MASK${actions.length - 1}_`
-    })
-    // A line of only actions becomes a comment, and an action right after a colon gets a space.
-    .replaceAll(/^ *(?=(?:__MASK\d+_ *)+(?:#.*)?$)/gm, '$&#__MASK_')
-    .replaceAll(/^[ -]*["'\w]+:(?=__MASK)/gm, '$& __MASK_')
-  const aliasCount = yaml.match(/[\s[,]\*\w/g)?.length ?? 0
-  const document = aliasCount > maxAliases ? null : parseValuesDocument(yaml)
-  return { yaml, actions, document }
-}
-
-/** Aliases can make a short document expensive, and a text may have thousands of documents. */
-const maxAliases = 20
-
-const unmask = (yaml: string, actions: readonly string[]): string =>
-  yaml.replaceAll(/[ #]?__MASK_/g, '').replace(maskPattern, (_, index) => actions[Number(index)] ?? '')
-
-function unmaskValue(value: Json, actions: readonly string[]): Json {
-  if (typeof value === 'string') return unmask(value, actions)
-  if (Array.isArray(value)) return value.map((item: Json) => unmaskValue(item, actions))
-  if (!isObject(value)) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [unmask(key, actions), unmaskValue(item, actions)]),
-  )
-}
-
-/** `{{.Release.Name | quote}}` becomes `{{ .Release.Name }}`. */
-const normalizeAction = (action: string): string =>
-  action.replace(/^\{\{ *(?:quote +)?([$.\w]+) *(?:\| *quote *)?\}\}$/, '{{ $1 }}')
+// without rendering: each action (`{{ … }}`) is masked, so that the text parses as YAML, and is restored
+// afterwards.
 
 interface EmbeddedManifest {
   readonly kind: string
@@ -64,15 +21,46 @@ interface EmbeddedManifest {
    * Actions stay in its strings, and lines with only actions are skipped. Null if the rest is not a YAML map.
    */
   readonly object: JsonObject | null
-  /** Keys that appear twice, as in the branches of a condition. */
+  /** The paths of keys that appear twice, as in the branches of a condition. */
   readonly repeated: readonly Path[]
 }
 
+/** Aliases can make a short document expensive, and a text may have thousands of documents. */
+const maxAliases = 20
+/** Matches the start of a YAML alias, such as the ` *l` in `labels: *labels`. */
+const aliasStartPattern = /[\s[,]\*\w/g
+/** Matches an action that only prints one value, with or without quotes: `{{ quote $name }}`. */
+const printingActionPattern = /^\{\{ *(?:quote +)?(?<reference>[$.\w]+) *(?:\| *quote *)?\}\}$/
+const kindLinePattern = /^kind: *["']?(?<kind>\w+)/m
+/** Matches a `---` line. Because of the group, `split` returns these lines too, between the documents. */
+const separatorLinePattern = /^(---(?:[ \t].*)?(?:\r?\n|$))/m
+
+const manifestsByText = new Map<string, EmbeddedManifest>()
+const maxCachedCharacters = 2_000_000
+let cachedCharacters = 0
+
+/** Reads one document of a text of manifests. The result is cached, because this runs on every keystroke. */
+export function readEmbeddedManifest(text: string): EmbeddedManifest {
+  const cachedManifest = manifestsByText.get(text)
+  if (cachedManifest) return cachedManifest
+  if (cachedCharacters > maxCachedCharacters) {
+    manifestsByText.clear()
+    cachedCharacters = 0
+  }
+  const manifest = parseManifest(text)
+  manifestsByText.set(text, manifest)
+  cachedCharacters += text.length
+  return manifest
+}
+
 function parseManifest(text: string): EmbeddedManifest {
-  const { document, actions } = maskActions(text)
-  if (!document?.root)
-    return { kind: /^kind: *["']?(\w+)/m.exec(text)?.[1] ?? '', name: '', object: null, repeated: [] }
-  const object = unmaskValue(document.values, actions.map(normalizeAction)) as JsonObject
+  const { yaml, actions } = maskTemplateActions(text)
+  const document = parseWithAliasLimit(yaml)
+  if (!document?.root) {
+    const kind = kindLinePattern.exec(text)?.groups?.['kind'] ?? ''
+    return { kind, name: '', object: null, repeated: [] }
+  }
+  const object = restoreActionsInValue(document.values, actions.map(normalizeAction)) as JsonObject
   return {
     kind: read.string(object, ['kind']),
     name: read.scalarAsString(object, ['metadata', 'name']),
@@ -81,22 +69,19 @@ function parseManifest(text: string): EmbeddedManifest {
   }
 }
 
-const manifestCache = new Map<string, EmbeddedManifest>()
-const maxCachedCharacters = 2_000_000
-let cachedCharacters = 0
+/** Returns null if the YAML is unreadable or has too many aliases. */
+function parseWithAliasLimit(yaml: string): ValuesDocument | null {
+  const aliasCount = yaml.match(aliasStartPattern)?.length ?? 0
+  return aliasCount > maxAliases ? null : parseValuesDocument(yaml)
+}
 
-/** Reads one document of a text of manifests. The result is cached, because this runs on every keystroke. */
-export function readEmbeddedManifest(text: string): EmbeddedManifest {
-  const cached = manifestCache.get(text)
-  if (cached) return cached
-  if (cachedCharacters > maxCachedCharacters) {
-    manifestCache.clear()
-    cachedCharacters = 0
-  }
-  const manifest = parseManifest(text)
-  manifestCache.set(text, manifest)
-  cachedCharacters += text.length
-  return manifest
+/**
+ * Gives one spelling to actions that print the same value, so that they can be compared:
+ * `{{.Release.Name | quote}}` becomes `{{ .Release.Name }}`. The quotes are only YAML syntax, and not part of
+ * the value.
+ */
+function normalizeAction(action: string): string {
+  return action.replace(printingActionPattern, '{{ $<reference> }}')
 }
 
 /**
@@ -104,46 +89,49 @@ export function readEmbeddedManifest(text: string): EmbeddedManifest {
  * edited.
  */
 export function isManifestValueComputed(text: string, path: Path): boolean {
-  const { object, repeated } = readEmbeddedManifest(text)
-  if (!object || repeated.some((key) => isPathPrefix(key, path) || isPathPrefix(path, key))) return true
+  const manifest = readEmbeddedManifest(text)
+  if (!manifest.object) return true
+  const overlapsRepeatedKey = manifest.repeated.some((keyPath) => doPathsOverlap(keyPath, path))
+  if (overlapsRepeatedKey) return true
+  const value = getAtPath(manifest.object, path)
   // A null may stand for lines of actions below the key.
-  const value = getAtPath(object, path)
   return value === null || JSON.stringify(value ?? '').includes('{{')
 }
 
 /**
- * Sets a value in a document, and keeps its comments and actions; where that is impossible, the document
- * stays as it is. `flowText` is how to write the value if the old one is in flow style.
+ * Sets a value in a document, and keeps its comments and actions. Where that is impossible, the document
+ * stays as it is.
+ * @param bracketedYaml the same value as YAML in braces or brackets, such as `{app: web}`. It is inserted as
+ *   it is if the old value has that style too.
  */
-export function setManifestValue(text: string, path: Path, value: Json, flowText?: string): string {
-  if (
-    isManifestValueComputed(text, path) ||
-    isSameJson(getAtPath(readEmbeddedManifest(text).object, path), value)
-  )
-    return text
-  const { yaml, actions, document } = maskActions(text)
+export function setManifestValue(text: string, path: Path, value: Json, bracketedYaml?: string): string {
+  if (isManifestValueComputed(text, path)) return text
+  const oldValue = getAtPath(readEmbeddedManifest(text).object, path)
+  if (isSameJson(oldValue, value)) return text
+
+  const { yaml, actions } = maskTemplateActions(text)
+  const document = parseWithAliasLimit(yaml)
   if (!document?.root) return text
-  const node = findYamlNode(document.root, path)
-  const edited =
-    flowText && node?.isFlow && !node.anchor
-      ? yaml.slice(0, node.start) + flowText + yaml.slice(node.end)
-      : patchValuesText(yaml, setAtPath(document.values, path, value))
-  // The edit is only used if it keeps all actions in their order.
-  return isSameJson(edited.match(maskPattern), yaml.match(maskPattern)) ? unmask(edited, actions) : text
+  const oldNode = findYamlNode(document.root, path)
+  const canInsertBracketedYaml = bracketedYaml && oldNode?.isFlow && !oldNode.anchor
+  const editedYaml = canInsertBracketedYaml
+    ? yaml.slice(0, oldNode.start) + bracketedYaml + yaml.slice(oldNode.end)
+    : patchValuesText(yaml, setAtPath(document.values, path, value))
+  const hasAllActionsInOrder = isSameJson(listActionMasks(editedYaml), listActionMasks(yaml))
+  return hasAllActionsInOrder ? restoreActionsInText(editedYaml, actions) : text
 }
 
-const separator = /^(---(?:[ \t].*)?(?:\r?\n|$))/m
-
 /** Splits a text of manifests into its documents, each with a final line break. */
-export const splitManifestTexts = (text: string): readonly string[] =>
-  text
-    .split(separator)
-    .filter((part) => !separator.test(part) && part.trim() !== '')
-    .map((part) => (part.endsWith('\n') ? part : `${part}\n`))
+export function splitManifestTexts(text: string): readonly string[] {
+  return text
+    .split(separatorLinePattern)
+    .filter((part) => !separatorLinePattern.test(part) && part.trim() !== '')
+    .map((manifest) => (manifest.endsWith('\n') ? manifest : `${manifest}\n`))
+}
 
 /**
- * Changes the selected documents of a text of manifests, and keeps everything else. A value that is not a
- * text is returned as it is.
+ * Changes the selected documents of a text of manifests, and keeps everything else. `shouldChange` is also
+ * asked about the `---` lines. A value that is not a text is returned as it is.
  */
 export function updateManifests<Value extends Json | undefined>(
   value: Value,
@@ -152,7 +140,7 @@ export function updateManifests<Value extends Json | undefined>(
 ): Value | string {
   if (typeof value !== 'string') return value
   return value
-    .split(separator)
+    .split(separatorLinePattern)
     .map((part) => (shouldChange(part) ? change(part) : part))
     .join('')
 }

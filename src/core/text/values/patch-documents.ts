@@ -5,84 +5,112 @@ import { diffValues, isSameJson, formatPath, getAtPath, setAtPath, unsetAtPath }
 import { type SourceDocument, splitDocuments } from './documents.ts'
 import { readValues } from './yaml.ts'
 
+// Edits a values file with several YAML documents, which Helm merges. Each change goes to the document that
+// has the setting, and a moved value stays in the document that had it.
+
 interface LocatedDocument {
-  /** Offsets in the whole text. */
+  /** The offset of the document in the whole text. */
   readonly start: number
   readonly text: string
   readonly values: JsonObject
 }
 
+const lineBreakPattern = /\r\n?|\n/g
+/** The rank of a document that cannot take a path; any other document is better. */
+const lowestRank = -1
+
 /**
- * Edits a values file with several documents, which Helm merges: each change goes to the document that has
- * the setting, and a moved value stays in its own. Markers, comments and other documents are kept. Null if
+ * Returns the text with the new values. Markers, comments and unchanged documents are kept. Returns null if
  * that is not possible.
- * @param patch edits a text with one document
+ * @param patchOneDocument edits a text with one document
  */
 export function patchDocuments(
   text: string,
   newValues: JsonObject,
-  patch: (text: string, documentValues: JsonObject) => string,
+  patchOneDocument: (text: string, documentValues: JsonObject) => string,
 ): string | null {
-  const parts = locateDocuments(text)
-  if (!parts) return null
-  const oldValues = mergeValuesFiles(parts.map(({ values }) => values))
-  const valuesByDocument = parts.map(({ values }) => values)
-  const documentIndexByMovedPath = new Map(
-    findMovedValues(oldValues, newValues).map(({ from, to }) => [
-      formatPath(to),
-      valuesByDocument.findLastIndex((values) => getAtPath(values, from) !== undefined),
-    ]),
+  const documents = locateDocuments(text)
+  if (!documents) return null
+  const newValuesByDocument = distributeChanges(
+    documents.map(({ values }) => values),
+    newValues,
   )
-  // `after` is the new value of a change. A removed key (undefined) is removed from all documents.
-  for (const { path, after } of diffValues(oldValues, newValues)) {
-    if (after !== undefined) {
-      const index =
-        documentIndexByMovedPath.get(formatPath(path)) ?? findOwningDocument(valuesByDocument, path)
-      valuesByDocument[index] = setAtPath(valuesByDocument[index] ?? {}, path, after)
-    } else
-      for (const [index, values] of valuesByDocument.entries())
-        valuesByDocument[index] = unsetAtPath(values, path)
-  }
   // Edit from the end, so that the offsets of earlier documents stay valid.
-  const changed = parts.reduceRight((result, part, index) => {
-    const partValues = valuesByDocument[index] ?? {}
-    if (isSameJson(partValues, part.values)) return result
+  const newText = documents.reduceRight((editedText, document, index) => {
+    const documentValues = newValuesByDocument[index] ?? {}
+    if (isSameJson(documentValues, document.values)) return editedText
+    const end = document.start + document.text.length
     return (
-      result.slice(0, part.start) + patch(part.text, partValues) + result.slice(part.start + part.text.length)
+      editedText.slice(0, document.start) +
+      patchOneDocument(document.text, documentValues) +
+      editedText.slice(end)
     )
   }, text)
-  const parsed = readValues(changed)
-  return parsed.ok && isSameJson(parsed.values, newValues) ? changed : null
+  const parsed = readValues(newText)
+  return parsed.ok && isSameJson(parsed.values, newValues) ? newText : null
+}
+
+/** Returns the values that each document needs, so that together they give `newValues`. */
+function distributeChanges(
+  oldValuesByDocument: readonly JsonObject[],
+  newValues: JsonObject,
+): readonly JsonObject[] {
+  const oldValues = mergeValuesFiles(oldValuesByDocument)
+  const documentIndexesByMovedPath = new Map<string, number>()
+  for (const { from, to } of findMovedValues(oldValues, newValues)) {
+    const documentIndex = oldValuesByDocument.findLastIndex((values) => getAtPath(values, from) !== undefined)
+    documentIndexesByMovedPath.set(formatPath(to), documentIndex)
+  }
+  let valuesByDocument = [...oldValuesByDocument]
+  for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
+    const isRemoval = newValue === undefined
+    if (isRemoval) {
+      valuesByDocument = valuesByDocument.map((values) => unsetAtPath(values, path))
+    } else {
+      const documentIndex =
+        documentIndexesByMovedPath.get(formatPath(path)) ?? chooseDocumentIndex(valuesByDocument, path)
+      valuesByDocument[documentIndex] = setAtPath(valuesByDocument[documentIndex] ?? {}, path, newValue)
+    }
+  }
+  return valuesByDocument
+}
+
+/**
+ * Chooses the document that has the longest part of a path. Among equals it takes the last, because later
+ * documents override earlier ones.
+ */
+function chooseDocumentIndex(valuesByDocument: readonly JsonObject[], path: Path): number {
+  const ranks = valuesByDocument.map((values) => rankDocument(values, path))
+  return ranks.lastIndexOf(Math.max(...ranks))
+}
+
+/** Returns how many keys of a path a document has, or `lowestRank` if a scalar or a list is in the way. */
+function rankDocument(values: JsonObject, path: Path): number {
+  const firstMissingIndex = path.findIndex(
+    (_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined,
+  )
+  if (firstMissingIndex < 0) return path.length
+  const existingPath = path.slice(0, firstMissingIndex)
+  return isObject(getAtPath(values, existingPath)) ? existingPath.length : lowestRank
 }
 
 /** Reads each document and finds its offset. Returns null if one cannot be read or found. */
 function locateDocuments(text: string): readonly LocatedDocument[] | null {
   const lineStarts = [0]
-  for (const { index, 0: end } of text.matchAll(/\r\n?|\n/g)) lineStarts.push(index + end.length)
-  const parts = splitDocuments(text).map((document): LocatedDocument | null => {
+  for (const lineBreak of text.matchAll(lineBreakPattern))
+    lineStarts.push(lineBreak.index + lineBreak[0].length)
+  const documents: LocatedDocument[] = []
+  for (const document of splitDocuments(text)) {
     const start = findDocumentStart(text, document, lineStarts[document.linesBefore] ?? 0)
     const parsed = readValues(document.text)
-    return start === null || !parsed.ok ? null : { start, text: document.text, values: parsed.values }
-  })
-  return parts.every((part) => part !== null) ? parts : null
+    if (start === null || !parsed.ok) return null
+    documents.push({ start, text: document.text, values: parsed.values })
+  }
+  return documents
 }
 
-/** A document begins at the start of its line, or after a marker there. */
-const findDocumentStart = (text: string, document: SourceDocument, lineStart: number): number | null =>
-  [lineStart, lineStart + '---'.length].find((start) => text.startsWith(document.text, start)) ?? null
-
-/**
- * Returns the index of the last document that has the longest part of a path, because later documents
- * override earlier ones.
- */
-function findOwningDocument(documents: readonly JsonObject[], path: Path): number {
-  const depths = documents.map((values) => {
-    const firstMissingIndex = path.findIndex(
-      (_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined,
-    )
-    const depth = firstMissingIndex < 0 ? path.length : firstMissingIndex
-    // A document in which the path ends at a scalar or list ranks last.
-    return isObject(getAtPath(values, path.slice(0, depth)) ?? null) || depth === path.length ? depth : -1
-  })
-  return depths.lastIndexOf(Math.max(...depths))
+/** A document begins at the start of its line, or after the marker `---` there. */
+function findDocumentStart(text: string, document: SourceDocument, lineStart: number): number | null {
+  const possibleStarts = [lineStart, lineStart + '---'.length]
+  return possibleStarts.find((start) => text.startsWith(document.text, start)) ?? null
 }

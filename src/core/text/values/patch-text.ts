@@ -1,96 +1,31 @@
 import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../json.ts'
 import { patchValue } from './patch-document.ts'
 import { patchDocuments } from './patch-documents.ts'
-import { patchAndMoveComments } from './moved-values.ts'
-import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
+import { patchAndMoveComments } from './move-comments.ts'
+import { type ValuesDocument, parseValuesDocumentCached, type YamlStyle } from './read-document.ts'
 import { getAtPath, isSameJson } from './tree.ts'
-import { applyTextReplacements, type PatchState, rewriteWholeDocument } from './edit-children.ts'
+import {
+  applyTextReplacements,
+  type PatchState,
+  rewriteWholeDocument,
+  type ValuePlace,
+} from './edit-children.ts'
 import { splitDocuments } from './documents.ts'
 import { formatBlockValue } from './format-value.ts'
+import type { YamlNode } from './nodes.ts'
+import { assembleFileText } from './splice-document.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting.
 // Each edit is verified by reading the result; if it fails, we retry with fewer changes at a time, and then
 // rewrite larger parts.
 
-/**
- * Edits a document to have other values, and reads the result to verify it; null if that fails. Differences
- * at `maxDepth` or deeper are rewritten as a whole. With `alignsComments`, the comments of removed keys move
- * to the key's column.
- */
-function attemptPatch(
-  document: ValuesDocument,
-  newValues: JsonObject,
-  { maxDepth = Infinity, alignsComments = false } = {},
-): string | null {
-  // `source` is the first document, and `rest` the text after it. `isUnended` means that a final line break
-  // was added to `source`.
-  const { bom, source, root, eol, isUnended, rest, values } = document
-  const patching: PatchState = {
-    document,
-    replacements: [],
-    wholeRewriteDepth: maxDepth,
-    shouldAlignComments: alignsComments,
-    valuesByAnchor: new Map(),
-    hasChangedAnchors: false,
-  }
-  const place = { column: 0, hasColon: true, isItem: false, isInFlow: false, depth: 0 }
-  if (root)
-    patchValue(patching, { ...place, node: root, afterIndicatorOffset: root.start }, values, newValues)
-  else {
-    const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
-    patching.replacements.push({
-      start: source.length,
-      end: source.length,
-      text: linesBelow.map((line) => line + eol).join(''),
-    })
-  }
-  // Otherwise the next document would become the first one.
-  if (rest !== '' && Object.keys(newValues).length === 0 && root?.isFlow !== true)
-    patching.replacements.push({ start: source.length, end: source.length, text: `{}${eol}` })
-  const patched = applyTextReplacements(source, patching.replacements)
-  if (patched === null) return null
-  const withOriginalEnding = isUnended && patched.endsWith(eol) ? patched.slice(0, -eol.length) : patched
-  const text = bom + withOriginalEnding + rest
-  const reparsed = parseValuesDocumentCached(text)
-  return reparsed && isSameJson(reparsed.values, newValues) ? text : null
-}
-
-/** Returns the paths at which two trees differ, as deep as both have maps. */
-function findChangedPaths(before: JsonObject, after: JsonObject): readonly Path[] {
-  return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key): readonly Path[] => {
-    const oldValue = getAtPath(before, [key])
-    const newValue = getAtPath(after, [key])
-    if (isSameJson(oldValue, newValue)) return []
-    if (!isObject(oldValue) || !isObject(newValue)) return [[key]]
-    return findChangedPaths(oldValue, newValue).map((path) => [key, ...path])
-  })
-}
+type PatchOptions = Partial<Pick<PatchState, 'wholeRewriteDepth' | 'shouldAlignComments'>>
 
 /**
- * Returns a tree with only the first `changes` of the differences applied, in the order of
- * `findChangedPaths`.
+ * Each half of the changes parses the text again. With more changes than this, all changed top-level keys are
+ * rewritten at once instead.
  */
-export function applyFirstChanges(before: JsonObject, after: JsonObject, changes: number): JsonObject {
-  let remainingChanges = changes
-  const mix = (from: JsonObject, to: JsonObject): JsonObject => {
-    const mixed: Record<string, Json> = {}
-    for (const key of new Set([...Object.keys(from), ...Object.keys(to)])) {
-      const oldValue = Object.hasOwn(from, key) ? from[key] : undefined
-      const newValue = Object.hasOwn(to, key) ? to[key] : undefined
-      let chosen = oldValue
-      if (!isSameJson(oldValue, newValue)) {
-        if (isObject(oldValue) && isObject(newValue)) chosen = mix(oldValue, newValue)
-        else if (remainingChanges > 0) {
-          remainingChanges--
-          chosen = newValue
-        }
-      }
-      if (chosen !== undefined) setOwnProperty(mixed, key, chosen)
-    }
-    return mixed
-  }
-  return mix(before, after)
-}
+const maxChangesToBisect = 100
 
 /**
  * Edits a values text to have the new values with minimal changes: comments, order, quotes, blank lines and
@@ -99,55 +34,173 @@ export function applyFirstChanges(before: JsonObject, after: JsonObject, changes
 export function patchValuesText(text: string, newValues: JsonObject): string {
   const document = parseValuesDocumentCached(text)
   if (!document || isSameJson(document.values, newValues)) return text
-  const hasSeveralDocuments = splitDocuments(document.rest).length > 0
-  const patchedByDocument = hasSeveralDocuments ? patchDocuments(text, newValues, patchValuesText) : null
-  if (patchedByDocument !== null) return patchedByDocument
-  // Otherwise a later document would override changes in the first one, so the documents are merged.
-  const firstDocumentOnly = hasSeveralDocuments ? { ...document, rest: '' } : document
-  return patchAndMoveComments(
-    hasSeveralDocuments ? document.bom + document.source : text,
-    firstDocumentOnly,
-    newValues,
-    (from) =>
-      patchStepwise(from, newValues) ??
-      rewriteWholeDocument(parseValuesDocumentCached(from) ?? firstDocumentOnly, newValues),
-  )
+  const hasLaterDocuments = splitDocuments(document.rest).length > 0
+  if (!hasLaterDocuments) return patchSingleDocument(text, document, newValues)
+  return patchDocuments(text, newValues, patchValuesText) ?? collapseIntoFirstDocument(document, newValues)
 }
 
 /**
- * Each step parses the text again; with more changes than this, all changed top-level keys are rewritten at
- * once.
+ * Writes all new values into the first document, and drops the later documents, which would override them.
  */
-const maxSteps = 100
+function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObject): string {
+  const firstDocument: ValuesDocument = { ...document, rest: '' }
+  return patchSingleDocument(document.bom + document.source, firstDocument, newValues)
+}
+
+function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
+  const patchText = (text: string): string =>
+    patchStepwise(text, newValues) ??
+    rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
+  return patchAndMoveComments({ oldText, oldDocument, newValues, patchText })
+}
 
 /**
- * Applies all changes at once; if that fails, applies them in halves, and rewrites more and more around a
- * single failing change.
+ * Applies all changes at once. If that fails, it applies them in halves, and rewrites more and more around a
+ * single failing change. Returns null if nothing works.
  */
 function patchStepwise(text: string, newValues: JsonObject): string | null {
   const document = parseValuesDocumentCached(text)
   if (!document) return null
-  const { values } = document
-  if (isSameJson(values, newValues)) return text
-  // First try the plain edit, then one that aligns comments, then one that also quotes multi-line strings.
-  const quotingDocument = { ...document, style: { ...document.style, isQuoted: true } }
-  const fullyPatched =
-    attemptPatch(document, newValues) ??
-    attemptPatch(document, newValues, { alignsComments: true }) ??
-    attemptPatch(quotingDocument, newValues, { alignsComments: true })
-  if (fullyPatched !== null) return fullyPatched
-  const changes = findChangedPaths(values, newValues)
-  if (changes.length > 1 && changes.length <= maxSteps) {
-    const halfPatched = patchStepwise(
-      text,
-      applyFirstChanges(values, newValues, Math.floor(changes.length / 2)),
-    )
-    return halfPatched === null ? null : patchStepwise(halfPatched, newValues)
-  }
-  const changeDepth = changes.length === 1 ? (changes[0]?.length ?? 1) : 1
-  for (let depth = changeDepth; depth > 0; depth--) {
-    const patched = attemptPatch(document, newValues, { maxDepth: depth, alignsComments: true })
-    if (patched !== null) return patched
+  if (isSameJson(document.values, newValues)) return text
+  const patchedText = tryPatchAtOnce(document, newValues)
+  if (patchedText !== null) return patchedText
+
+  const changedPaths = findChangedPaths(document.values, newValues)
+  const changeCount = changedPaths.length
+  const shouldBisect = changeCount > 1 && changeCount <= maxChangesToBisect
+  if (!shouldBisect) return tryRewriteAroundChanges(document, newValues, changedPaths)
+  const halfChangedValues = applyFirstChanges(document.values, newValues, Math.floor(changeCount / 2))
+  const halfPatchedText = patchStepwise(text, halfChangedValues)
+  return halfPatchedText === null ? null : patchStepwise(halfPatchedText, newValues)
+}
+
+/** Tries the plain edit, then one that aligns comments, then one that also quotes multi-line strings. */
+function tryPatchAtOnce(document: ValuesDocument, newValues: JsonObject): string | null {
+  const quotingStyle: YamlStyle = { ...document.style, isQuoted: true }
+  return (
+    tryPatch(document, newValues) ??
+    tryPatch(document, newValues, { shouldAlignComments: true }) ??
+    tryPatch({ ...document, style: quotingStyle }, newValues, { shouldAlignComments: true })
+  )
+}
+
+/**
+ * For a single change, rewrites its value, then its parent, and so on up to the top-level key. For several
+ * changes, it rewrites their top-level keys at once.
+ */
+function tryRewriteAroundChanges(
+  document: ValuesDocument,
+  newValues: JsonObject,
+  changedPaths: readonly Path[],
+): string | null {
+  const topLevelDepth = 1
+  const singlePath = changedPaths.length === 1 ? changedPaths[0] : undefined
+  for (let depth = singlePath?.length ?? topLevelDepth; depth >= topLevelDepth; depth--) {
+    const patchedText = tryPatch(document, newValues, { wholeRewriteDepth: depth, shouldAlignComments: true })
+    if (patchedText !== null) return patchedText
   }
   return null
+}
+
+/**
+ * Makes one attempt to give a document the new values, and reads the result to verify it. Returns null if
+ * that fails.
+ */
+function tryPatch(
+  document: ValuesDocument,
+  newValues: JsonObject,
+  options: PatchOptions = {},
+): string | null {
+  const state: PatchState = {
+    document,
+    replacements: [],
+    wholeRewriteDepth: options.wholeRewriteDepth ?? Infinity,
+    shouldAlignComments: options.shouldAlignComments ?? false,
+    valuesByAnchor: new Map(),
+    hasChangedAnchors: false,
+  }
+  collectReplacements(state, newValues)
+  const patchedSource = applyTextReplacements(document.source, state.replacements)
+  if (patchedSource === null) return null
+  const patchedText = assembleFileText(document, patchedSource)
+  const patchedDocument = parseValuesDocumentCached(patchedText)
+  return patchedDocument && isSameJson(patchedDocument.values, newValues) ? patchedText : null
+}
+
+function collectReplacements(state: PatchState, newValues: JsonObject): void {
+  const { document, replacements } = state
+  const { root, source, eol } = document
+  const appendText = (text: string): void => {
+    replacements.push({ start: source.length, end: source.length, text })
+  }
+  if (root) {
+    patchValue(state, createRootPlace(root), document.values, newValues)
+  } else {
+    const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
+    appendText(linesBelow.map((line) => line + eol).join(''))
+  }
+  // An empty first document gets `{}`, so that the next document does not become the first. A root in braces
+  // is left as `{}` anyway.
+  const becomesBlank = Object.keys(newValues).length === 0 && !root?.isFlow
+  if (becomesBlank && document.rest !== '') appendText(`{}${eol}`)
+}
+
+/** The root follows no key or dash, so its place begins with the root itself, and lacks no colon. */
+function createRootPlace(root: YamlNode): ValuePlace {
+  return {
+    node: root,
+    afterIndicatorOffset: root.start,
+    column: 0,
+    hasColon: true,
+    isItem: false,
+    isInFlow: false,
+    depth: 0,
+  }
+}
+
+/** Returns the paths at which two trees differ, as deep as both have maps. */
+function findChangedPaths(oldValues: JsonObject, newValues: JsonObject): readonly Path[] {
+  return listKeysOfBoth(oldValues, newValues).flatMap((key): readonly Path[] => {
+    const oldValue = getAtPath(oldValues, [key])
+    const newValue = getAtPath(newValues, [key])
+    if (isSameJson(oldValue, newValue)) return []
+    if (!isObject(oldValue) || !isObject(newValue)) return [[key]]
+    return findChangedPaths(oldValue, newValue).map((path) => [key, ...path])
+  })
+}
+
+/**
+ * Returns the old values with only the first `changeCount` differences applied, in the order of
+ * `findChangedPaths`.
+ */
+export function applyFirstChanges(
+  oldValues: JsonObject,
+  newValues: JsonObject,
+  changeCount: number,
+): JsonObject {
+  // The two functions below share this counter, because it runs across all levels of the tree.
+  let remainingChangeCount = changeCount
+
+  function chooseValue(oldValue: Json | undefined, newValue: Json | undefined): Json | undefined {
+    if (isSameJson(oldValue, newValue)) return oldValue
+    if (isObject(oldValue) && isObject(newValue)) return chooseEntries(oldValue, newValue)
+    if (remainingChangeCount <= 0) return oldValue
+    remainingChangeCount--
+    return newValue
+  }
+
+  function chooseEntries(oldMap: JsonObject, newMap: JsonObject): JsonObject {
+    const chosenEntries: Record<string, Json> = {}
+    for (const key of listKeysOfBoth(oldMap, newMap)) {
+      const value = chooseValue(getAtPath(oldMap, [key]), getAtPath(newMap, [key]))
+      if (value !== undefined) setOwnProperty(chosenEntries, key, value)
+    }
+    return chosenEntries
+  }
+
+  return chooseEntries(oldValues, newValues)
+}
+
+function listKeysOfBoth(oldMap: JsonObject, newMap: JsonObject): readonly string[] {
+  return [...new Set([...Object.keys(oldMap), ...Object.keys(newMap)])]
 }

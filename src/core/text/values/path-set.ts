@@ -1,17 +1,19 @@
 import type { Path } from '../json.ts'
 
-interface Node {
+interface PathNode {
   /** Whether a path of the set ends here. */
   isEnd: boolean
-  readonly below: Map<string, Node>
+  readonly children: Map<string, PathNode>
 }
+
+const createNode = (): PathNode => ({ isEnd: false, children: new Map() })
 
 /**
  * A set of paths, stored as a tree. The time of a lookup depends only on the length of its path, and not on
  * the size of the set.
  */
 export class PathSet {
-  readonly #root: Node = { isEnd: false, below: new Map() }
+  readonly #root = createNode()
 
   constructor(paths: Iterable<Path> = []) {
     for (const path of paths) this.add(path)
@@ -20,28 +22,36 @@ export class PathSet {
   add(path: Path): void {
     let node = this.#root
     for (const key of path) {
-      const next = node.below.get(key) ?? { isEnd: false, below: new Map() }
-      node.below.set(key, next)
-      node = next
+      const child = node.children.get(key) ?? createNode()
+      node.children.set(key, child)
+      node = child
     }
     node.isEnd = true
   }
 
-  /** Checks whether the set has this path or an ancestor of it. */
+  /** For a set with `a.b`, this is true for `a.b` and `a.b.c`, but not for `a`. */
   covers(path: Path): boolean {
-    return this.#follow(path)?.isEnd === true
+    return this.#findNodeOrAncestor(path)?.isEnd === true
   }
 
-  /** Checks whether the set has this path, an ancestor of it, or a path below it. */
+  /** For a set with `a.b`, this is true for `a`, `a.b` and `a.b.c`, but not for `a.c`. */
   overlaps(path: Path): boolean {
-    const node = this.#follow(path)
-    return node !== undefined && (node.isEnd || node.below.size > 0)
+    const node = this.#findNodeOrAncestor(path)
+    return node !== null && (node.isEnd || node.children.size > 0)
   }
 
-  /** Returns the node of the path, or of its first ancestor in the set. */
-  #follow(path: Path): Node | undefined {
-    let node: Node | undefined = this.#root
-    for (const key of path) if (node && !node.isEnd) node = node.below.get(key)
+  /**
+   * Returns the node of the path, or of its first ancestor that is in the set. Returns null if the tree has
+   * neither.
+   */
+  #findNodeOrAncestor(path: Path): PathNode | null {
+    let node = this.#root
+    for (const key of path) {
+      if (node.isEnd) return node
+      const child = node.children.get(key)
+      if (!child) return null
+      node = child
+    }
     return node
   }
 }

@@ -1,75 +1,15 @@
 import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../json.ts'
 
-// Finds values that are not final: placeholders that another tool fills in, and our own placeholder for
-// omitted secrets.
+// Finds values that are not final. An external placeholder, such as `${HOST}`, is filled in by another tool
+// before Helm reads the values. The secret placeholder `REPLACE-ME` is our own, and stands for a secret that
+// was left out.
 
-/**
- * Placeholders that other tools replace before Helm reads the values: `${VAR}`, `${VAR:=default}` and `$VAR`
- * (Flux postBuild, envsubst, shells), `{{ .x }}` and `${{ x }}` (ApplicationSet, Helmfile, Jinja, GitHub
- * Actions), `%{ if x }` (Terraform), `<%= x %>` (ERB), `<path:...>` (argocd-vault-plugin), `<< inputs.x >>`
- * (Flux Operator), `ENC[...]` (SOPS), `ref+vault://...` (vals). Lower-case `$name` is left out, because
- * proxies and expressions use it for variables of their own.
- */
-const placeholderPattern =
-  /^[^`]*\$(?:\{[^{}]+\}|[A-Z][A-Z0-9_]+\b)|\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}|%\{[^{}]*\}|<%(?:(?!<%).)*?%>|<path:[^<>]+>|<<-? ?(?:\w+ )?inputs\b[^<>]*>>|^ENC\[.+\]$|^ref\+\w+:\/\//
-
-/** The output of a command or a variable of a pipeline: `$(date)`, `$(HOST)`. */
-const substitution = /^[^`]*\$\(\(?[^()]+\)/
-
-/** Fields in which Kubernetes itself replaces `$(NAME)` by an environment variable. */
-const kubernetesFields = new Set(['env', 'args', 'extraArgs', 'command', 'subPathExpr'])
-
-/**
- * Checks whether a scalar contains a placeholder. In multi-line strings and after a backtick, the same syntax
- * belongs to scripts.
- */
-export const isPlaceholder = (value: Json | undefined, path: Path = []): boolean =>
-  typeof value === 'string' &&
-  !value.includes('\n') &&
-  (placeholderPattern.test(removeReleaseNameVariable(value, path)) ||
-    (substitution.test(value) && !path.some((key) => kubernetesFields.has(key))))
-
-/** vCluster itself replaces `${name}` in the mappings of namespaces. */
-const removeReleaseNameVariable = (text: string, path: Path): string =>
-  text.includes('${name}') && path.join('.').startsWith('sync.toHost.namespaces.mappings.byName')
-    ? text.replaceAll('${name}', '')
-    : text
-
-/** Paths of values that contain placeholders, in order. Anything that depends on them cannot be checked. */
-export function findPlaceholderPaths(value: Json, path: Path = []): readonly Path[] {
-  if (isPlaceholder(value, path)) return [path]
-  if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value as JsonObject).flatMap(([key, child]) =>
-    isPlaceholder(removeReleaseNameVariable(key, path))
-      ? [[...path, key]]
-      : findPlaceholderPaths(child, [...path, key]),
-  )
-}
-
-/**
- * Returns the values without placeholders, for schema checks. A list with one as an item is removed as a
- * whole, to keep the positions of others. For checks of single values, `keepsItems` leaves the placeholder in
- * the list instead.
- */
-export function removePlaceholders(values: JsonObject, path: Path = [], keepsItems = false): JsonObject {
-  if (findPlaceholderPaths(values, path).length === 0) return values
-  const result: Record<string, Json> = {}
-  for (const [key, value] of Object.entries(values)) {
-    if (isPlaceholder(removeReleaseNameVariable(key, path))) continue
-    const remaining = stripPlaceholders(value, [...path, key], keepsItems)
-    if (remaining !== undefined) setOwnProperty(result, key, remaining)
-  }
-  return result
-}
-
-/** Returns undefined if the value has to be removed. */
-function stripPlaceholders(value: Json, path: Path, keepsItems: boolean): Json | undefined {
-  if (isObject(value)) return removePlaceholders(value, path, keepsItems)
-  if (!Array.isArray(value)) return isPlaceholder(value, path) ? undefined : value
-  const items = (value as readonly Json[]).map(
-    (item) => stripPlaceholders(item, path, keepsItems) ?? (keepsItems ? item : undefined),
-  )
-  return items.every((item) => item !== undefined) ? items : undefined
+interface RemovalOptions {
+  /**
+   * Whether a list item that is a placeholder stays. By default, its whole list is removed, because without
+   * the item, the later items would get other indexes.
+   */
+  readonly shouldKeepListItems?: boolean
 }
 
 /**
@@ -78,19 +18,131 @@ function stripPlaceholders(value: Json, path: Path, keepsItems: boolean): Json |
  */
 export const secretPlaceholder = 'REPLACE-ME'
 
-/** Returns the paths of strings in which a secret was replaced by the placeholder. */
+const externalPlaceholderForms = [
+  // `${VAR}`, `${VAR:=default}` and `$VAR` (Flux postBuild, envsubst, shells). After a backtick, they belong
+  // to a script. Lower-case `$name` is left out, because proxies and expressions use it for variables of
+  // their own.
+  /^[^`]*\$(?:\{[^{}]+\}|[A-Z][A-Z0-9_]+\b)/,
+  // `{{ .x }}` and `${{ x }}` (ApplicationSet, Helmfile, Jinja, GitHub Actions)
+  /\{\{(?:(?!\{\{).)*?\}\}/,
+  // `{% if x %}` (Jinja)
+  /\{%(?:(?!\{%).)*?%\}/,
+  // `%{ if x }` (Terraform)
+  /%\{[^{}]*\}/,
+  // `<%= x %>` (ERB)
+  /<%(?:(?!<%).)*?%>/,
+  // `<path:...>` (argocd-vault-plugin)
+  /<path:[^<>]+>/,
+  // `<< inputs.x >>` (Flux Operator)
+  /<<-? ?(?:\w+ )?inputs\b[^<>]*>>/,
+  // `ENC[...]` (SOPS)
+  /^ENC\[.+\]$/,
+  // `ref+vault://...` (vals)
+  /^ref\+\w+:\/\//,
+]
+const externalPlaceholderPattern = new RegExp(externalPlaceholderForms.map(({ source }) => source).join('|'))
+
+/**
+ * Matches the output of a command, a calculation, or a variable of a pipeline, unless it follows a backtick:
+ * `$(date)`, `$((1 + 2))`, `$(HOST)`.
+ */
+const substitutionPattern = /^[^`]*\$\(\(?[^()]+\)/
+/**
+ * In these fields, Kubernetes itself replaces `$(NAME)` by an environment variable, so it is no placeholder.
+ */
+const fieldsExpandedByKubernetes = new Set(['env', 'args', 'extraArgs', 'command', 'subPathExpr'])
+
+/**
+ * Checks whether a value is a string that contains an external placeholder. In a multi-line string, the same
+ * syntax belongs to a script.
+ */
+export function isPlaceholder(value: Json | undefined, path: Path = []): boolean {
+  if (typeof value !== 'string' || value.includes('\n')) return false
+  if (externalPlaceholderPattern.test(removeReleaseNameVariable(value, path))) return true
+  return substitutionPattern.test(value) && !path.some((key) => fieldsExpandedByKubernetes.has(key))
+}
+
+/**
+ * Checks a key of the map at `mapPath`. The path is not passed on, because Kubernetes expands `$(NAME)` only
+ * in values.
+ */
+function hasPlaceholderInKey(key: string, mapPath: Path): boolean {
+  return isPlaceholder(removeReleaseNameVariable(key, mapPath))
+}
+
+/** vCluster itself replaces `${name}` in the mappings of namespaces, so it is no placeholder there. */
+function removeReleaseNameVariable(text: string, path: Path): string {
+  if (!text.includes('${name}')) return text
+  const isInNamespaceMappings = path.join('.').startsWith('sync.toHost.namespaces.mappings.byName')
+  return isInNamespaceMappings ? text.replaceAll('${name}', '') : text
+}
+
+/**
+ * Returns the paths of the keys and values with external placeholders, in order. Anything that depends on
+ * them cannot be checked.
+ */
+export function findPlaceholderPaths(value: Json, path: Path = []): readonly Path[] {
+  if (isPlaceholder(value, path)) return [path]
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value as JsonObject).flatMap(([key, child]) => {
+    const childPath = [...path, key]
+    return hasPlaceholderInKey(key, path) ? [childPath] : findPlaceholderPaths(child, childPath)
+  })
+}
+
+/**
+ * Returns the values without the entries that have external placeholders, so that the rest can be checked.
+ */
+export function removePlaceholders(values: JsonObject, options: RemovalOptions = {}): JsonObject {
+  return cleanMap(values, [], options)
+}
+
+function cleanMap(map: JsonObject, path: Path, options: RemovalOptions): JsonObject {
+  if (findPlaceholderPaths(map, path).length === 0) return map
+  const cleanedMap: Record<string, Json> = {}
+  for (const [key, value] of Object.entries(map)) {
+    if (hasPlaceholderInKey(key, path)) continue
+    const cleanedValue = cleanValue(value, [...path, key], options)
+    if (cleanedValue !== undefined) setOwnProperty(cleanedMap, key, cleanedValue)
+  }
+  return cleanedMap
+}
+
+/** Returns a value without placeholders, or undefined if it has to be removed as a whole. */
+function cleanValue(value: Json, path: Path, options: RemovalOptions): Json | undefined {
+  if (isObject(value)) return cleanMap(value, path, options)
+  if (Array.isArray(value)) return cleanList(value, path, options)
+  return isPlaceholder(value, path) ? undefined : value
+}
+
+/**
+ * Returns undefined if the list has to be removed as a whole. A null item has the same effect as a
+ * placeholder.
+ */
+function cleanList(list: readonly Json[], path: Path, options: RemovalOptions): Json | undefined {
+  const cleanedItems: Json[] = []
+  for (const item of list) {
+    const cleanedItem = cleanValue(item, path, options)
+    const isItemLost = cleanedItem === undefined || cleanedItem === null
+    if (isItemLost && !options.shouldKeepListItems) return undefined
+    cleanedItems.push(isItemLost ? item : cleanedItem)
+  }
+  return cleanedItems
+}
+
+/** Returns the paths of the strings that contain the secret placeholder. */
 export function findOmittedSecrets(values: JsonObject): readonly Path[] {
-  const paths: Path[] = []
-  const path: string[] = []
+  const secretPaths: Path[] = []
+  const currentPath: string[] = []
   const visit = (value: Json): void => {
-    if (typeof value === 'string' && value.includes(secretPlaceholder)) paths.push([...path])
+    if (typeof value === 'string' && value.includes(secretPlaceholder)) secretPaths.push([...currentPath])
     if (typeof value !== 'object' || value === null) return
     for (const [key, child] of Object.entries(value)) {
-      path.push(key)
+      currentPath.push(key)
       visit(child)
-      path.pop()
+      currentPath.pop()
     }
   }
   visit(values)
-  return paths
+  return secretPaths
 }

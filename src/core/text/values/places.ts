@@ -14,18 +14,29 @@ export function findValuesByPattern(
   basePath: Path = [],
 ): readonly ValueAtPath[] {
   const matches: ValueAtPath[] = []
-  const visit = (node: Json | undefined, path: Path, depth: number): void => {
-    if (node === undefined || node === null) return
-    const key = pattern[depth]
-    if (key === undefined) matches.push([path, node])
-    else for (const [name, child] of listMatchingChildren(node, key)) visit(child, [...path, name], depth + 1)
+  const visit = (currentValue: Json | undefined, path: Path, segmentIndex: number): void => {
+    if (currentValue === undefined || currentValue === null) return
+    const segment = pattern[segmentIndex]
+    const isPatternComplete = segment === undefined
+    if (isPatternComplete) {
+      matches.push([path, currentValue])
+      return
+    }
+    for (const [key, child] of listMatchingChildren(currentValue, segment)) {
+      visit(child, [...path, key], segmentIndex + 1)
+    }
   }
   visit(value, basePath, 0)
   return matches
 }
 
-function listMatchingChildren(parent: Json, key: string): readonly (readonly [string, Json | undefined])[] {
-  if (key === '[]') return Object.entries(asList(parent))
+/** Lists the children that match one segment of a pattern. The key of a list item is its index. */
+function listMatchingChildren(
+  parent: Json,
+  segment: string,
+): readonly (readonly [key: string, child: Json | undefined])[] {
+  if (segment === '[]') return Object.entries(asList(parent))
   if (!isObject(parent)) return []
-  return key === '*' ? Object.entries(parent) : [[key, getAtPath(parent, [key])]]
+  if (segment === '*') return Object.entries(parent)
+  return [[segment, getAtPath(parent, [segment])]]
 }

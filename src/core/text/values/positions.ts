@@ -1,6 +1,6 @@
 import { countLeading } from '../basics.ts'
 
-/** A range of a text in lines and columns from 1; the end is exclusive. */
+/** A range of a text in lines and columns, which count from 1. The end is exclusive. */
 export interface TextSpan {
   readonly startLine: number
   readonly startColumn: number
@@ -8,34 +8,43 @@ export interface TextSpan {
   readonly endColumn: number
 }
 
-/** Converts text offsets to lines and columns, both from 1. */
-interface Positions {
-  readonly lineStarts: readonly number[]
-  readonly span: (start: number, end: number) => TextSpan
-}
-
-/** Indexes the lines of a text. A line ends with a line feed, with or without a carriage return before it. */
-export function indexTextPositions(text: string): Positions {
-  const lineStarts = [0]
-  for (let i = text.indexOf('\n'); i >= 0; i = text.indexOf('\n', i + 1)) lineStarts.push(i + 1)
-  const toLineAndColumn = (offset: number): readonly [line: number, column: number] => {
-    const line = findLineIndex(lineStarts, offset)
-    return [line + 1, offset - (lineStarts[line] ?? 0) + 1]
-  }
-  const span = (start: number, end: number): TextSpan => {
-    const [startLine, startColumn] = toLineAndColumn(start)
-    const [endLine, endColumn] = toLineAndColumn(end)
-    return { startLine, startColumn, endLine, endColumn }
-  }
-  return { lineStarts, span }
-}
-
-/** Returns the index (from 0) of the line that contains an offset. */
-export const findLineIndex = (lineStarts: readonly number[], offset: number): number =>
-  Math.max(0, countLeading(lineStarts, (start) => start <= offset) - 1)
-
-/** A part of a text by offsets; the end is exclusive. */
+/** A range of a text in offsets. The end is exclusive. */
 export interface Extent {
   readonly start: number
   readonly end: number
+}
+
+interface Positions {
+  /** The offset at which each line starts. */
+  readonly lineStarts: readonly number[]
+  /** Converts two offsets to lines and columns. */
+  readonly span: (startOffset: number, endOffset: number) => TextSpan
+}
+
+/**
+ * Indexes the lines of a text, to convert offsets to lines and columns. A line ends with a line feed, with or
+ * without a carriage return before it.
+ */
+export function indexTextPositions(text: string): Positions {
+  const lineStarts = [0]
+  for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1)) {
+    lineStarts.push(offset + 1)
+  }
+  const toLineAndColumn = (offset: number): { readonly line: number; readonly column: number } => {
+    const lineIndex = findLineIndex(lineStarts, offset)
+    const columnIndex = offset - (lineStarts[lineIndex] ?? 0)
+    return { line: lineIndex + 1, column: columnIndex + 1 }
+  }
+  const convertOffsets = (startOffset: number, endOffset: number): TextSpan => {
+    const start = toLineAndColumn(startOffset)
+    const end = toLineAndColumn(endOffset)
+    return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column }
+  }
+  return { lineStarts, span: convertOffsets }
+}
+
+/** Returns the index (from 0) of the line that contains an offset, by binary search. */
+export function findLineIndex(lineStarts: readonly number[], offset: number): number {
+  const startedLineCount = countLeading(lineStarts, (lineStart) => lineStart <= offset)
+  return Math.max(0, startedLineCount - 1)
 }

@@ -2,124 +2,83 @@ import type { JsonObject } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { extractFirstDocument } from './documents.ts'
 import { findSourceLine, type YamlNode, type YamlChild } from './nodes.ts'
-import { readYamlNodes } from './read-nodes.ts'
+import { readYamlNodes, type ScalarRange } from './read-nodes.ts'
 import { readValues } from './yaml.ts'
 
 // Parses a values file for editing: its values, its syntax tree, its comments and its formatting.
 
-/** The formatting of a text; indentation in spaces. */
-export interface YamlStyle {
-  /** Indentation of a map below its key. */
-  readonly map: number
-  /** Indentation of a list's dashes below its key; 0 if they are in the key's column. */
-  readonly list: number
-  /**
-   * Whether multi-line strings are quoted: a block scalar would include a comment below it that is indented
-   * deeper.
-   */
-  readonly isQuoted?: boolean
-}
-
-/** Returns the indentation of the first nested map and list, or 2 spaces if there is none. */
-function detectStyle(source: string, root: YamlNode | null): YamlStyle {
-  const indents: { map?: number; list?: number } = {}
-  const getColumn = (child: YamlChild): number => child.start - findSourceLine(source, child.start).start
-  const visit = (node: YamlNode): void => {
-    for (const child of node.children) {
-      const { kind, isFlow, hasUnsupportedSyntax, children } = child.value
-      const [first] = children
-      if (
-        node.kind === 'map' &&
-        !isFlow &&
-        !hasUnsupportedSyntax &&
-        first &&
-        (kind === 'map' || kind === 'list')
-      )
-        indents[kind] ??= getColumn(first) - getColumn(child)
-      if (!isFlow) visit(child.value)
-    }
-  }
-  if (root && !root.isFlow) visit(root)
-  const map = Math.max(1, indents.map ?? 2)
-  return { map, list: Math.max(0, indents.list ?? map) }
-}
-
-/** A comment, from its `#` to the end of the line. */
-export interface YamlComment {
-  readonly start: number
-  readonly end: number
-  /** Whether its line contains nothing else. */
-  readonly isAlone: boolean
-  /** Offset of its line. */
-  readonly lineStart: number
-}
-
-/**
- * Returns the comments of a YAML text. `scalars`: positions of its scalars, in order, because a `#` inside
- * them is not a comment.
- */
-function findComments(
-  source: string,
-  scalars: readonly (readonly [number, number])[],
-): readonly YamlComment[] {
-  const comments: YamlComment[] = []
-  let from = 0
-  // Search the text before each scalar. An empty range at the end covers the text after the last one.
-  for (const [start, end] of [...scalars, [source.length, source.length] as const]) {
-    let hashOffset = source.indexOf('#', from)
-    while (hashOffset >= 0 && hashOffset < start) {
-      // A `#` only starts a comment after white space.
-      if (hashOffset > 0 && !/\s/.test(source[hashOffset - 1] ?? '')) hashOffset++
-      else {
-        const line = findSourceLine(source, hashOffset)
-        const isAlone = source.slice(line.start, hashOffset).trim() === ''
-        comments.push({ start: hashOffset, end: line.end, isAlone, lineStart: line.start })
-        hashOffset = line.end
-      }
-      hashOffset = source.indexOf('#', hashOffset)
-    }
-    from = Math.max(from, end)
-    // The text has no more `#`.
-    if (hashOffset < 0) break
-  }
-  return comments
-}
-
 /** A readable values text with everything needed to edit it. Offsets refer to `source`. */
 export interface ValuesDocument {
+  /** The merged values of all YAML documents in the text. */
   readonly values: JsonObject
-  /** The byte order mark, or empty. */
+  /** The byte order mark, or an empty string. */
   readonly bom: string
-  /** The first document; ends with a line break unless it is empty. */
+  /** The text of the first document. It ends with a line break unless it is empty. */
   readonly source: string
   /** Whether the original lacks that final line break. */
   readonly isUnended: boolean
-  /** The text after the first document. */
   readonly rest: string
+  /** The line break that the text uses. */
   readonly eol: string
+  /** The syntax tree of the first document; null if it has no content. */
   readonly root: YamlNode | null
   readonly comments: readonly YamlComment[]
   readonly style: YamlStyle
   readonly hasAliases: boolean
 }
 
-/** Parses a values text; null if it is unreadable. */
+/** A comment, from its `#` to the end of the line. */
+export interface YamlComment {
+  readonly start: number
+  readonly end: number
+  readonly isAlone: boolean
+  /** The offset at which its line starts. */
+  readonly lineStart: number
+}
+
+/** How new values are formatted in a text. */
+export interface YamlStyle {
+  /** The spaces by which a map is indented below its key. */
+  readonly map: number
+  /**
+   * The spaces by which the dashes of a list are indented below its key; 0 if they are in the key's column.
+   */
+  readonly list: number
+  /**
+   * Parsing never sets this. An edit sets it as a fallback, because a string written with `|` would swallow a
+   * deeply indented comment below it.
+   */
+  readonly isQuoted?: boolean
+}
+
+const byteOrderMark = '\ufeff'
+const defaultIndent = 2
+const lineBreakPattern = /\r\n|\r|\n/
+const finalLineBreakPattern = /[\r\n]$/
+
+/**
+ * Parses with a cache of three texts, because each edit reads the user's text, that text with updated
+ * comments, and the result.
+ */
+export const parseValuesDocumentCached = memoizeRecent(parseValuesDocument, /* cacheSize */ 3)
+
+/** Parses a values text. Returns null if it is unreadable. */
 export function parseValuesDocument(text: string): ValuesDocument | null {
-  const result = readValues(text)
-  if (!result.ok) return null
-  const bom = text.startsWith('\ufeff') ? '\ufeff' : ''
-  const firstText = extractFirstDocument(text.slice(bom.length))
-  const eol = /\r\n|\r|\n/.exec(firstText)?.[0] ?? '\n'
-  const isUnended = firstText !== '' && !/[\r\n]$/.test(firstText)
-  const source = isUnended ? firstText + eol : firstText
+  const parsed = readValues(text)
+  if (!parsed.ok) return null
+  const bom = text.startsWith(byteOrderMark) ? byteOrderMark : ''
+  const firstDocumentText = extractFirstDocument(text.slice(bom.length))
+  const eol = lineBreakPattern.exec(firstDocumentText)?.[0] ?? '\n'
+  const needsFinalNewline = firstDocumentText !== '' && !finalLineBreakPattern.test(firstDocumentText)
+  const source = needsFinalNewline ? firstDocumentText + eol : firstDocumentText
   const { roots, scalars } = readYamlNodes(source)
-  const [root = null] = roots
+  const root = roots[0] ?? null
   return {
-    values: result.values,
+    values: parsed.values,
     bom,
     source,
-    isUnended,
-    rest: text.slice(bom.length + firstText.length),
+    isUnended: needsFinalNewline,
+    rest: text.slice(bom.length + firstDocumentText.length),
     eol,
     root,
     comments: findComments(source, scalars),
@@ -128,12 +87,70 @@ export function parseValuesDocument(text: string): ValuesDocument | null {
   }
 }
 
-function hasAlias(node: YamlNode): boolean {
-  return node.kind === 'alias' || node.children.some((child) => hasAlias(child.value))
+/**
+ * Returns the comments of a YAML text. It searches only between the scalars, because a `#` inside a scalar is
+ * not a comment.
+ */
+function findComments(source: string, scalars: readonly ScalarRange[]): readonly YamlComment[] {
+  const comments: YamlComment[] = []
+  const addCommentsInRange = (start: number, end: number): void => {
+    let hashOffset = source.indexOf('#', start)
+    while (hashOffset >= 0 && hashOffset < end) {
+      const comment = readComment(source, hashOffset)
+      if (comment) comments.push(comment)
+      hashOffset = source.indexOf('#', comment ? comment.end : hashOffset + 1)
+    }
+  }
+  const lastHashOffset = source.lastIndexOf('#')
+  let searchStart = 0
+  for (const [scalarStart, scalarEnd] of scalars) {
+    if (searchStart > lastHashOffset) break
+    addCommentsInRange(searchStart, scalarStart)
+    searchStart = Math.max(searchStart, scalarEnd)
+  }
+  addCommentsInRange(searchStart, source.length)
+  return comments
 }
 
 /**
- * Parses with a cache of three texts, because each edit reads the user's text, that text with updated
- * comments, and the result.
+ * Reads the comment at a `#`. Returns null if the `#` is attached to other text, because it then starts no
+ * comment.
  */
-export const parseValuesDocumentCached = memoizeRecent(parseValuesDocument, 3)
+function readComment(source: string, hashOffset: number): YamlComment | null {
+  if (/\S/.test(source.charAt(hashOffset - 1))) return null
+  const line = findSourceLine(source, hashOffset)
+  const textBefore = source.slice(line.start, hashOffset)
+  return { start: hashOffset, end: line.end, isAlone: textBefore.trim() === '', lineStart: line.start }
+}
+
+/**
+ * Measures the indentation of the first nested map and the first nested list. Without a nested map, it
+ * assumes 2 spaces; without a list, the same as for a map.
+ */
+function detectStyle(source: string, root: YamlNode | null): YamlStyle {
+  const firstIndentsByKind: { map?: number; list?: number } = {}
+  const getColumn = (child: YamlChild): number => child.start - findSourceLine(source, child.start).start
+  const measureEntry = (entry: YamlChild): void => {
+    const { kind, hasUnsupportedSyntax, children } = entry.value
+    const [firstChild] = children
+    const isCollection = kind === 'map' || kind === 'list'
+    if (!isCollection || hasUnsupportedSyntax || !firstChild) return
+    firstIndentsByKind[kind] ??= getColumn(firstChild) - getColumn(entry)
+  }
+  const visit = (node: YamlNode): void => {
+    for (const child of node.children) {
+      // Values in braces or brackets say nothing about indentation.
+      if (child.value.isFlow) continue
+      if (node.kind === 'map') measureEntry(child)
+      visit(child.value)
+    }
+  }
+  if (root && !root.isFlow) visit(root)
+  const spacesForMaps = Math.max(1, firstIndentsByKind.map ?? defaultIndent)
+  const spacesForLists = Math.max(0, firstIndentsByKind.list ?? spacesForMaps)
+  return { map: spacesForMaps, list: spacesForLists }
+}
+
+function hasAlias(node: YamlNode): boolean {
+  return node.kind === 'alias' || node.children.some((child) => hasAlias(child.value))
+}

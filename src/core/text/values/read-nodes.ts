@@ -22,42 +22,43 @@ import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './node
 import { parseYamlEvents } from './yaml.ts'
 
 // Builds our syntax tree (`YamlNode`) from the flat events of js-yaml's parser, and adds the offsets that the
-// events lack, such as those of dashes, colons and closing brackets. A node's `start` includes its anchor and
-// tag, and `body` does not. `unquotedStart` and `unquotedEnd` also leave out quotes. In events, an offset of
-// -1 means that the part is missing. An "opaque" node has syntax that we cannot edit in place, such as
-// `? key`.
+// events lack, such as those of dashes, colons and closing brackets. In an event, an offset of -1 means that
+// the part is missing.
 
-interface Reader {
+export type ScalarRange = readonly [start: number, end: number]
+
+interface SyntaxTree {
+  /** One node for each document that is not empty. */
+  readonly roots: readonly YamlNode[]
+  /** The offsets of all scalars, in the order of the text. */
+  readonly scalars: readonly ScalarRange[]
+}
+
+/** The state of one pass over the events. Each `read…` function consumes the events of what it reads. */
+interface EventReader {
   readonly source: string
   readonly events: readonly Event[]
-  readonly scalars: [start: number, end: number][]
-  /** The index of the next event. */
-  eventIndex: number
+  readonly scalars: ScalarRange[]
+  nextEventIndex: number
 }
 
-/** The contents of a text, and the positions of its scalars in text order. */
-interface ReadNodes {
-  /** One for each document that is not empty. */
-  readonly roots: readonly YamlNode[]
-  readonly scalars: readonly (readonly [start: number, end: number])[]
+/** A map entry or list item that has been read. */
+interface ChildResult {
+  readonly child: YamlChild
+  /** False for syntax that we cannot edit in place, such as `? key`. */
+  readonly isSupported: boolean
 }
+
+type MutableNode = { -readonly [K in keyof YamlNode]: YamlNode[K] }
+type CollectionEvent = MappingEvent | SequenceEvent
+
+const finalLineBreakPattern = /\r?\n$|\r$/
 
 /**
  * Parses a YAML text into nodes with offsets.
  * @throws YAMLException
  */
-export const readYamlNodes = memoizeRecent(parseNodes)
-
-function parseNodes(source: string): ReadNodes {
-  const reader: Reader = { source, events: parseYamlEvents(source), scalars: [], eventIndex: 0 }
-  const roots: YamlNode[] = []
-  while (reader.eventIndex < reader.events.length) {
-    const event = reader.events[reader.eventIndex++]
-    const root = event?.type === EVENT_DOCUMENT ? readNode(reader, 0) : null
-    if (root && root.kind !== 'empty') roots.push(root)
-  }
-  return { roots, scalars: reader.scalars }
-}
+export const readYamlNodes = memoizeRecent(parseSyntaxTreeUncached)
 
 /**
  * Returns the root of each document of a text. For invalid YAML the list is empty; the code that reads its
@@ -72,22 +73,52 @@ export function parseYamlRoots(text: string): readonly YamlNode[] {
   }
 }
 
-/** A `YamlNode` whose fields can still be changed. */
-type Draft = { -readonly [K in keyof YamlNode]: YamlNode[K] }
-type WithProperties = ScalarEvent | MappingEvent | SequenceEvent
+function parseSyntaxTreeUncached(source: string): SyntaxTree {
+  const reader: EventReader = { source, events: parseYamlEvents(source), scalars: [], nextEventIndex: 0 }
+  const roots: YamlNode[] = []
+  while (peekEvent(reader)) {
+    if (takeEvent(reader)?.type !== EVENT_DOCUMENT) continue
+    const root = readNode(reader, 0)
+    if (root.kind !== 'empty') roots.push(root)
+  }
+  return { roots, scalars: reader.scalars }
+}
+
+function peekEvent(reader: EventReader): Event | undefined {
+  return reader.events[reader.nextEventIndex]
+}
+
+function takeEvent(reader: EventReader): Event | undefined {
+  return reader.events[reader.nextEventIndex++]
+}
+
+/** Reads the next value, which starts at `minOffset` or later. */
+function readNode(reader: EventReader, minOffset: number): YamlNode {
+  const event = takeEvent(reader)
+  if (event?.type === EVENT_ALIAS) {
+    const starOffset = event.anchorStart - 1
+    const alias = createNode('alias', starOffset, event.anchorEnd)
+    alias.unquotedStart = event.anchorStart
+    alias.anchor = reader.source.slice(event.anchorStart, event.anchorEnd)
+    return alias
+  }
+  if (event?.type === EVENT_SCALAR) return readScalar(reader, event, minOffset)
+  if (event?.type === EVENT_MAPPING || event?.type === EVENT_SEQUENCE) return readCollection(reader, event)
+  return createNode('empty', minOffset, minOffset)
+}
 
 /**
- * Creates a node without children. All nodes are created with the same shape for speed: large texts have
- * thousands.
+ * Creates a node without children, anchor or tag. All nodes get the same shape for speed, because large texts
+ * have thousands.
  */
-function createNode(kind: YamlNode['kind'], start: number, body: number, end: number): Draft {
+function createNode(kind: YamlNode['kind'], start: number, end: number): MutableNode {
   return {
     kind,
     isFlow: false,
     start,
-    startAfterAnchorAndTag: body,
+    startAfterAnchorAndTag: start,
     end,
-    unquotedStart: body,
+    unquotedStart: start,
     unquotedEnd: end,
     anchor: null,
     isTagged: false,
@@ -98,186 +129,204 @@ function createNode(kind: YamlNode['kind'], start: number, body: number, end: nu
   }
 }
 
-/** Creates a node with the anchor and tag of an event. */
-function createTaggedNode(
-  reader: Reader,
-  event: WithProperties,
-  kind: YamlNode['kind'],
-  body: number,
-  end: number,
-): Draft {
-  const node = createNode(kind, body, body, end)
+/**
+ * Records the anchor and the tag of an event in its node, and moves the start of the node in front of them.
+ */
+function addAnchorAndTag(node: MutableNode, event: ScalarEvent | CollectionEvent, source: string): void {
   if (event.tagStart >= 0) {
     node.isTagged = true
     node.start = Math.min(node.start, event.tagStart)
   }
   if (event.anchorStart >= 0) {
-    node.anchor = reader.source.slice(event.anchorStart, event.anchorEnd)
-    // The anchor starts at the `&` before its name.
-    node.start = Math.min(node.start, event.anchorStart - 1)
+    const ampersandOffset = event.anchorStart - 1
+    node.anchor = source.slice(event.anchorStart, event.anchorEnd)
+    node.start = Math.min(node.start, ampersandOffset)
   }
-  return node
 }
 
-/** Reads the next value, which starts at `from` or later. */
-function readNode(reader: Reader, from: number): YamlNode {
-  const event = reader.events[reader.eventIndex++]
-  if (event?.type === EVENT_ALIAS) {
-    const node = createNode('alias', event.anchorStart - 1, event.anchorStart - 1, event.anchorEnd)
-    node.unquotedStart = event.anchorStart
-    node.anchor = reader.source.slice(event.anchorStart, event.anchorEnd)
-    return node
-  }
-  if (event?.type === EVENT_SCALAR) return readScalar(reader, event, from)
-  if (event?.type === EVENT_MAPPING || event?.type === EVENT_SEQUENCE) return readCollection(reader, event)
-  return createNode('empty', from, from, from)
-}
-
-function readScalar(reader: Reader, event: ScalarEvent, from: number): YamlNode {
+function readScalar(reader: EventReader, event: ScalarEvent, minOffset: number): YamlNode {
   const { valueStart, valueEnd } = event
-  const searchStart = Math.max(from, event.anchorEnd, event.tagEnd)
+  const offsetAfterAnchorAndTag = Math.max(minOffset, event.anchorEnd, event.tagEnd)
   const isEmpty = valueStart < 0
   const node = isEmpty
-    ? createTaggedNode(reader, event, 'empty', searchStart, searchStart)
-    : readNonEmptyScalar(reader, event, searchStart)
-  if (!isEmpty) reader.scalars.push([valueStart, valueEnd])
+    ? createNode('empty', offsetAfterAnchorAndTag, offsetAfterAnchorAndTag)
+    : createScalarNode(reader.source, event, offsetAfterAnchorAndTag)
+  addAnchorAndTag(node, event, reader.source)
+  // For an empty value, both of these offsets are -1.
   node.unquotedStart = valueStart
   node.unquotedEnd = valueEnd
+  if (!isEmpty) reader.scalars.push([valueStart, valueEnd])
   return node
-}
-
-function readNonEmptyScalar(reader: Reader, event: ScalarEvent, searchStart: number): Draft {
-  const { source } = reader
-  const { style, valueStart, valueEnd } = event
-  if (style === SCALAR_STYLE.PLAIN) return createTaggedNode(reader, event, 'scalar', valueStart, valueEnd)
-  if (style === SCALAR_STYLE.LITERAL_BLOCK || style === SCALAR_STYLE.FOLDED_BLOCK) {
-    const body = skipBlank(source, searchStart)
-    const block = createTaggedNode(
-      reader,
-      event,
-      'block-scalar',
-      body,
-      findBlockScalarEnd(source, event, body),
-    )
-    block.blockScalarColumn = event.indent
-    return block
-  }
-  const quoted = createTaggedNode(reader, event, 'scalar', valueStart - 1, valueEnd + 1)
-  quoted.quote = source[quoted.startAfterAnchorAndTag] ?? ''
-  return quoted
-}
-
-/** Blank lines after the content belong to a block scalar only if it keeps them. */
-function findBlockScalarEnd(source: string, event: ScalarEvent, header: number): number {
-  const content = source.slice(event.valueStart, event.valueEnd)
-  const ownContent =
-    event.chomping === CHOMPING_MODE.KEEP ? content.replace(/\r?\n$|\r$/, '') : trimBlankEnd(content)
-  return Math.max(event.valueStart + ownContent.length, findSourceLine(source, header).end)
-}
-
-function readCollection(reader: Reader, event: MappingEvent | SequenceEvent): YamlNode {
-  const kind = event.type === EVENT_MAPPING ? 'map' : 'list'
-  const hasOpening = '{['.includes(reader.source[event.start] ?? ' ')
-  const isFlow = event.style === COLLECTION_STYLE.FLOW
-  const children: YamlChild[] = []
-  // A pair in a flow list, `[a: b]`, is a flow map without braces.
-  let isOpaque = isFlow && !hasOpening
-  let end = isFlow && hasOpening ? event.start + 1 : event.start
-  const readItem = isFlow ? readFlowItem : readBlockItem
-  const readChild = kind === 'map' ? readEntry : readItem
-  while (reader.events[reader.eventIndex] && reader.events[reader.eventIndex]?.type !== EVENT_POP) {
-    const { child, isOpaque: isChildOpaque } = readChild(reader, end)
-    isOpaque ||= isChildOpaque
-    children.push(child)
-    end = child.value.end
-  }
-  // Skip the event that closes the collection.
-  reader.eventIndex++
-  if (isFlow && hasOpening) end = findClosingBracketEnd(reader.source, end)
-  const node = createTaggedNode(reader, event, kind, event.start, end)
-  const lastChild = children.at(-1)
-  node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
-  node.isFlow = isFlow
-  node.children = children
-  node.hasUnsupportedSyntax = isOpaque
-  return node
-}
-
-interface ReadChild {
-  readonly child: YamlChild
-  readonly isOpaque: boolean
-}
-
-function readEntry(reader: Reader, from: number): ReadChild {
-  const event = reader.events[reader.eventIndex]
-  const keyNode = readNode(reader, from)
-  const { start, startAfterAnchorAndTag, end, kind, quote } = keyNode
-  const written = event?.type === EVENT_SCALAR ? getScalarValue(reader.source, event) : ''
-  const key = event?.type === EVENT_SCALAR ? resolveKey(event, written) : ''
-  const colon = skipBlank(reader.source, end)
-  const hasColon = reader.source[colon] === ':'
-  const after = hasColon ? colon + 1 : end
-  const isMerge = key === '<<' && quote === ''
-  const value = readNode(reader, after)
-  return {
-    child: {
-      key,
-      keyAsWritten: written,
-      keyNode,
-      isMerge,
-      start,
-      afterIndicatorOffset: after,
-      hasColon,
-      value,
-    },
-    isOpaque: kind !== 'scalar' || start !== startAfterAnchorAndTag || isExplicitKey(reader.source, start),
-  }
 }
 
 /**
- * Checks whether the key at an offset follows a `?`. Lines may be as long as the text, so this does not look
- * at the whole line.
+ * Creates the node of a scalar that is not empty. Unlike the event, it includes the quotes, or the `|` or
+ * `>`.
  */
-function isExplicitKey(source: string, key: number): boolean {
-  let position = key
-  while (source[position - 1] === ' ' || source[position - 1] === '\t') position--
-  return source[position - 1] === '?'
+function createScalarNode(source: string, event: ScalarEvent, minOffset: number): MutableNode {
+  const { style, valueStart, valueEnd } = event
+  if (style === SCALAR_STYLE.PLAIN) return createNode('scalar', valueStart, valueEnd)
+  if (style === SCALAR_STYLE.LITERAL_BLOCK || style === SCALAR_STYLE.FOLDED_BLOCK) {
+    const headerOffset = skipBlank(source, minOffset)
+    const blockScalar = createNode(
+      'block-scalar',
+      headerOffset,
+      findBlockScalarEnd(source, event, headerOffset),
+    )
+    blockScalar.blockScalarColumn = event.indent
+    return blockScalar
+  }
+  const openingQuoteOffset = valueStart - 1
+  const quotedScalar = createNode('scalar', openingQuoteOffset, valueEnd + 1)
+  quotedScalar.quote = source.charAt(openingQuoteOffset)
+  return quotedScalar
 }
 
-function readBlockItem(reader: Reader, from: number): ReadChild {
-  const start = skipBlank(reader.source, from)
-  const value = readNode(reader, start + 1)
-  return { child: createItem(start, start + 1, value), isOpaque: reader.source[start] !== '-' }
+/**
+ * Returns the end of a block scalar whose `|` or `>` is at `headerOffset`. Blank lines after the content
+ * belong to it only with `|+` or `>+`.
+ */
+function findBlockScalarEnd(source: string, event: ScalarEvent, headerOffset: number): number {
+  const content = source.slice(event.valueStart, event.valueEnd)
+  const keepsBlankLines = event.chomping === CHOMPING_MODE.KEEP
+  const trimmedContent = keepsBlankLines ? content.replace(finalLineBreakPattern, '') : trimBlankEnd(content)
+  const headerLineEnd = findSourceLine(source, headerOffset).end
+  return Math.max(event.valueStart + trimmedContent.length, headerLineEnd)
 }
 
-function readFlowItem(reader: Reader, from: number): ReadChild {
-  const value = readNode(reader, from)
-  return { child: createItem(value.start, value.start, value), isOpaque: false }
+function readCollection(reader: EventReader, event: CollectionEvent): YamlNode {
+  const { source } = reader
+  const isFlow = event.style === COLLECTION_STYLE.FLOW
+  const hasBrackets = isFlow && (source[event.start] === '{' || source[event.start] === '[')
+  const contentStart = hasBrackets ? event.start + 1 : event.start
+  const { children, areAllSupported } = readChildren(reader, event, contentStart)
+  const lastChild = children.at(-1)
+  const contentEnd = lastChild?.value.end ?? contentStart
+  const end = hasBrackets ? findClosingBracketEnd(source, contentEnd) : contentEnd
+  // A pair in a flow list, as in `[a: b]`, is a flow map without braces.
+  const isBarePair = isFlow && !hasBrackets
+
+  const node = createNode(event.type === EVENT_MAPPING ? 'map' : 'list', event.start, end)
+  addAnchorAndTag(node, event, source)
+  node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
+  node.isFlow = isFlow
+  node.children = children
+  node.hasUnsupportedSyntax = isBarePair || !areAllSupported
+  return node
 }
 
-const createItem = (start: number, after: number, value: YamlNode): YamlChild => ({
-  key: '',
-  keyAsWritten: '',
-  keyNode: null,
-  isMerge: false,
-  start,
-  afterIndicatorOffset: after,
-  hasColon: true,
-  value,
-})
+/** Reads the children of a map or list, and the event that closes it. */
+function readChildren(
+  reader: EventReader,
+  event: CollectionEvent,
+  contentStart: number,
+): { readonly children: readonly YamlChild[]; readonly areAllSupported: boolean } {
+  const children: YamlChild[] = []
+  let areAllSupported = true
+  let minOffset = contentStart
+  while (peekEvent(reader) && peekEvent(reader)?.type !== EVENT_POP) {
+    const { child, isSupported } = readChild(reader, event, minOffset)
+    children.push(child)
+    if (!isSupported) areAllSupported = false
+    minOffset = child.value.end
+  }
+  takeEvent(reader)
+  return { children, areAllSupported }
+}
+
+function readChild(reader: EventReader, parentEvent: CollectionEvent, minOffset: number): ChildResult {
+  if (parentEvent.type === EVENT_MAPPING) return readMapEntry(reader, minOffset)
+  if (parentEvent.style === COLLECTION_STYLE.FLOW) return readFlowItem(reader, minOffset)
+  return readBlockItem(reader, minOffset)
+}
+
+function readMapEntry(reader: EventReader, minOffset: number): ChildResult {
+  const { source } = reader
+  const keyEvent = peekEvent(reader)
+  const keyNode = readNode(reader, minOffset)
+  const isScalarKey = keyEvent?.type === EVENT_SCALAR
+  const keyAsWritten = isScalarKey ? getScalarValue(source, keyEvent) : ''
+  const key = isScalarKey ? resolveKey(keyEvent, keyAsWritten) : ''
+  const isMerge = key === '<<' && keyNode.quote === ''
+
+  const colonOffset = skipBlank(source, keyNode.end)
+  const hasColon = source[colonOffset] === ':'
+  const afterIndicatorOffset = hasColon ? colonOffset + 1 : keyNode.end
+  const value = readNode(reader, afterIndicatorOffset)
+  return {
+    child: {
+      key,
+      keyAsWritten,
+      keyNode,
+      isMerge,
+      start: keyNode.start,
+      afterIndicatorOffset,
+      hasColon,
+      value,
+    },
+    isSupported: isSupportedKey(source, keyNode),
+  }
+}
+
+/** Returns a map key as in the values: `yes` is `true`, and `0x10` is `16`. */
+function resolveKey({ style, tagStart }: ScalarEvent, keyAsWritten: string): string {
+  const isPlainWithoutTag = style === SCALAR_STYLE.PLAIN && tagStart < 0
+  if (!isPlainWithoutTag) return keyAsWritten
+  const scalar = resolveScalar(keyAsWritten)
+  const isNumberOrBoolean = 'value' in scalar
+  return isNumberOrBoolean ? String(scalar.value) : keyAsWritten
+}
+
+function isSupportedKey(source: string, keyNode: YamlNode): boolean {
+  const hasAnchorOrTag = keyNode.start !== keyNode.startAfterAnchorAndTag
+  return keyNode.kind === 'scalar' && !hasAnchorOrTag && !followsQuestionMark(source, keyNode.start)
+}
+
+/**
+ * Checks for the syntax `? key`. It steps back over white space only, because reading the whole line for each
+ * key would be slow in a text with one long line.
+ */
+function followsQuestionMark(source: string, keyOffset: number): boolean {
+  let offset = keyOffset - 1
+  while (source[offset] === ' ' || source[offset] === '\t') offset--
+  return source[offset] === '?'
+}
+
+function readBlockItem(reader: EventReader, minOffset: number): ChildResult {
+  const dashOffset = skipBlank(reader.source, minOffset)
+  const afterDashOffset = dashOffset + 1
+  const value = readNode(reader, afterDashOffset)
+  return {
+    child: createItem(dashOffset, afterDashOffset, value),
+    isSupported: reader.source[dashOffset] === '-',
+  }
+}
+
+function readFlowItem(reader: EventReader, minOffset: number): ChildResult {
+  const value = readNode(reader, minOffset)
+  return { child: createItem(value.start, value.start, value), isSupported: true }
+}
+
+function createItem(start: number, afterIndicatorOffset: number, value: YamlNode): YamlChild {
+  // `hasColon` is true, because an edit adds a colon where it is false, and an item needs none.
+  return {
+    key: '',
+    keyAsWritten: '',
+    keyNode: null,
+    isMerge: false,
+    start,
+    afterIndicatorOffset,
+    hasColon: true,
+    value,
+  }
+}
 
 /**
  * Returns the offset after the bracket that closes a flow collection, searched from the end of its last
  * child.
  */
-function findClosingBracketEnd(source: string, from: number): number {
-  let position = skipBlank(source, from)
-  if (source[position] === ',') position = skipBlank(source, position + 1)
-  return position + 1
-}
-
-/** Returns a map key as in the values: `yes` is `true`, `0x10` is `16`. */
-function resolveKey({ style, tagStart }: ScalarEvent, written: string): string {
-  const resolved = style === SCALAR_STYLE.PLAIN && tagStart < 0 ? resolveScalar(written) : {}
-  return 'value' in resolved ? String(resolved.value) : written
+function findClosingBracketEnd(source: string, contentEnd: number): number {
+  let offset = skipBlank(source, contentEnd)
+  if (source[offset] === ',') offset = skipBlank(source, offset + 1)
+  return offset + 1
 }

@@ -2,8 +2,8 @@ import type { JsonObject, Path } from '../json.ts'
 import { getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 import { addTodoComment } from './todo-comments.ts'
 
-// A download can move secret settings into a private second values file in `do-not-commit/`. The main file
-// then lists them in a comment. This file splits the values, and writes and reads that comment.
+// A download can move secret settings into a secrets file, a second values file in `do-not-commit/`. The main
+// file then lists them in a comment. This file splits the values, and writes and reads that comment.
 
 /** Two values trees that Helm merges into the original. */
 interface SplitValues {
@@ -11,21 +11,38 @@ interface SplitValues {
   readonly secret: JsonObject
 }
 
-/**
- * Cuts a path after its first list. Helm replaces lists as a whole, so a list with a secret has to move as a
- * whole.
- */
-function findMovablePath(values: JsonObject, path: Path): Path {
-  const listIndex = path.findIndex((_, index) => Array.isArray(getAtPath(values, path.slice(0, index + 1))))
-  return listIndex < 0 ? path : path.slice(0, listIndex + 1)
+/** A release that was read from files, with the notes about what could not be read. */
+interface ReleaseWithNotes {
+  readonly values: JsonObject
+  readonly notes: readonly { readonly mayHideAnySetting?: boolean }[]
 }
 
+/**
+ * Downloads contain this comment, so it is never translated or reworded. A line such as `# - a."b.c"` follows
+ * for each setting.
+ */
+const commentTitle = '# Also needs these settings, kept in do-not-commit/'
+const listItemPrefix = '# - '
+const secretsCommentPattern = new RegExp(
+  String.raw`^ *${commentTitle}\r?\n(?<list>(?: *${listItemPrefix}.*(?:\r?\n)?)*)`,
+  'm',
+)
+/** Matches one key of a listed path: a word, or any text in double quotes. */
+const listedKeyPattern = /"(?<quotedKey>[^"]*)"|[\w-]+/g
+const simpleKeyPattern = /^[\w-]+$/
+const unusualCharacterPattern = /[^\w./-]/g
+
+/** The number of to-do comments is limited, because adding each one parses the text again. */
+const maxTodoComments = 20
+/** The empty path is the root of the values, and so stands for all settings. */
+const rootPath: Path = []
+
 /** Moves the values at the paths into a separate tree. Ignores paths that do not exist. */
-export function splitSecrets(values: JsonObject, paths: readonly Path[]): SplitValues {
+export function splitSecrets(values: JsonObject, secretPaths: readonly Path[]): SplitValues {
   let plain = values
   let secret: JsonObject = {}
-  for (const path of paths) {
-    const movedPath = findMovablePath(values, path)
+  for (const secretPath of secretPaths) {
+    const movedPath = cutPathAtFirstList(values, secretPath)
     const value = getAtPath(plain, movedPath)
     if (value === undefined || movedPath.length === 0) continue
     secret = setAtPath(secret, movedPath, value)
@@ -35,78 +52,81 @@ export function splitSecrets(values: JsonObject, paths: readonly Path[]): SplitV
 }
 
 /**
- * Downloads contain this comment, so it is never translated or reworded. One setting follows on each line.
+ * Cuts `env.0.value` to `env`. Helm replaces lists as a whole, so a list with a secret has to move as a
+ * whole.
  */
-const privateSettingsTitle = '# Also needs these settings, kept in do-not-commit/'
-const privateSettingsComment =
-  /^ *# Also needs these settings, kept in do-not-commit\/\r?\n((?: *# - .*(?:\r?\n)?)*)/m
-
-/**
- * Returns the settings that the comment in `text` lists as kept in the private file, except those that
- * `values` already contain.
- */
-export function readPrivateSettingPaths(text: string, values: JsonObject): readonly Path[] {
-  const [, list = ''] = privateSettingsComment.exec(text) ?? []
-  return (
-    list
-      .split('# - ')
-      // Each line is a dotted path, in which keys with special characters have quotes.
-      .map((line) => Array.from(line.matchAll(/"([^"]*)"|[\w-]+/g), ([plain, quoted]) => quoted ?? plain))
-      .filter((path) => path.length > 0 && getAtPath(values, path) === undefined)
-  )
+function cutPathAtFirstList(values: JsonObject, path: Path): Path {
+  const listIndex = path.findIndex((_, index) => Array.isArray(getAtPath(values, path.slice(0, index + 1))))
+  return listIndex < 0 ? path : path.slice(0, listIndex + 1)
 }
 
-const formatKey = (key: string): string =>
-  /^[\w-]+$/.test(key) ? key : `"${key.replaceAll(/[^\w./-]/g, '?')}"`
+/**
+ * Returns the settings that the comment in a main file lists as kept in the secrets file, except those that
+ * `knownValues` already contain.
+ */
+export function readPrivateSettingPaths(mainFileText: string, knownValues: JsonObject): readonly Path[] {
+  const list = secretsCommentPattern.exec(mainFileText)?.groups?.['list'] ?? ''
+  const listedPaths = list.split(listItemPrefix).map(parseListedPath)
+  return listedPaths.filter((path) => path.length > 0 && getAtPath(knownValues, path) === undefined)
+}
 
-/** Appends a comment that lists the settings which `splitSecrets` moved into the private file. */
+/** Parses `a."b.c"` into `['a', 'b.c']`. */
+function parseListedPath(text: string): Path {
+  const keyMatches = [...text.matchAll(listedKeyPattern)]
+  return keyMatches.map((match) => match.groups?.['quotedKey'] ?? match[0])
+}
+
+/**
+ * Appends a comment that lists the settings which `splitSecrets` moved into the secrets file. It replaces an
+ * existing comment, and keeps the settings from it that `values` lack.
+ */
 export function appendPrivateSettingsComment(
   text: string,
   values: JsonObject,
-  paths: readonly Path[],
+  secretPaths: readonly Path[],
 ): string {
-  if (paths.length === 0) return text
-  const settings = [
-    ...readPrivateSettingPaths(text, values),
-    ...paths.map((path) => findMovablePath(values, path)),
-  ]
-  const lines = new Set(settings.map((path) => `# - ${path.map(formatKey).join('.')}\n`))
-  // Remove the old comment, and make sure that the text ends with a line break.
-  const textBefore = text.replace(privateSettingsComment, '').replace(/(?<=[^\n])$/, '\n')
-  return `${textBefore}${privateSettingsTitle}\n${[...lines].join('')}`
+  if (secretPaths.length === 0) return text
+  const movedPaths = secretPaths.map((path) => cutPathAtFirstList(values, path))
+  const listedPaths = [...readPrivateSettingPaths(text, values), ...movedPaths]
+  const listLines = new Set(
+    listedPaths.map((path) => `${listItemPrefix}${path.map(formatListedKey).join('.')}\n`),
+  )
+  const textWithoutComment = text.replace(secretsCommentPattern, '')
+  const needsLineBreak = textWithoutComment !== '' && !textWithoutComment.endsWith('\n')
+  const comment = `${commentTitle}\n${[...listLines].join('')}`
+  return textWithoutComment + (needsLineBreak ? '\n' : '') + comment
 }
 
-/** The number of to-do comments is limited, because adding each one parses the text again. */
-const maxTodoComments = 20
-
 /**
- * Replaces the list of settings in the private file with a to-do comment for each. For a values file that is
- * opened without that file.
+ * Quotes a key that is not a simple word. Unusual characters become `?`, so that a quote or a line break in a
+ * key cannot end the key or the comment.
  */
-export const convertPrivateSettingsToTodos = (text: string, values: JsonObject): string =>
-  readPrivateSettingPaths(text, values)
-    .slice(0, maxTodoComments)
-    .reduce(
-      (marked, path) => addTodoComment(marked, path, 'a value from the second file'),
-      text.replace(privateSettingsComment, ''),
-    )
+function formatListedKey(key: string): string {
+  return simpleKeyPattern.test(key) ? key : `"${key.replaceAll(unusualCharacterPattern, '?')}"`
+}
 
 /**
- * Returns the settings of a release that may be set in a source that we cannot read. The empty path stands
- * for all settings.
- * @param files the files with the release's values. In our own downloads, these list the settings that are in
- *   the private file
+ * Replaces the comment about the secrets file with a to-do comment for each missing setting. This is for a
+ * main file that is opened without its secrets file.
+ */
+export function convertPrivateSettingsToTodos(text: string, values: JsonObject): string {
+  const missingPaths = readPrivateSettingPaths(text, values).slice(0, maxTodoComments)
+  let newText = text.replace(secretsCommentPattern, '')
+  for (const path of missingPaths) newText = addTodoComment(newText, path, 'a value from the second file')
+  return newText
+}
+
+/**
+ * Returns the settings of a release that may be set in a source that we cannot read. Our own downloads list
+ * exactly which settings are in their secrets file. Only without such a list does a note about missing values
+ * put all settings in doubt.
+ * @param valuesFiles the files with the release's values
  */
 export function listUnreadableSettings(
-  {
-    notes,
-    values,
-  }: { readonly notes: readonly { readonly mayHideAnySetting?: boolean }[]; readonly values: JsonObject },
-  files: readonly { readonly text: string }[],
+  { notes, values }: ReleaseWithNotes,
+  valuesFiles: readonly { readonly text: string }[],
 ): readonly Path[] {
-  const privatePaths = files.flatMap(({ text }) => readPrivateSettingPaths(text, values))
-  // `isOpen` marks a note about a whole set of missing values.
-  return privatePaths.length === 0 && notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
-    ? [[]]
-    : privatePaths
+  const pathsInSecretsFile = valuesFiles.flatMap(({ text }) => readPrivateSettingPaths(text, values))
+  if (pathsInSecretsFile.length > 0) return pathsInSecretsFile
+  return notes.some((note) => note.mayHideAnySetting) ? [rootPath] : []
 }

@@ -1,13 +1,13 @@
 import type { Path } from '../json.ts'
 import { type YamlChild, findChildrenAlongPath, findSourceLine, type YamlNode } from './nodes.ts'
-import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
+import { type ValuesDocument, parseValuesDocumentCached, type YamlComment } from './read-document.ts'
 import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
+import { createLineRemoval, spliceDocument } from './splice-document.ts'
 import { isSameJson } from './tree.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
-import { applyTextReplacements, type TextReplacement } from './edit-children.ts'
 
 // A to-do comment marks a setting that the user still has to fill in. This file finds, adds and removes such
-// comments in a values text. A splice is the replacement of a range of text.
+// comments in a values text.
 
 /** A comment in place of a key whose value is still missing: `# host: TO FILL IN, the address of the API`. */
 export interface TodoComment {
@@ -16,78 +16,49 @@ export interface TodoComment {
   readonly words: string
   /** The key that can replace the comment on the same line; null if its parent maps are missing, too. */
   readonly key: string | null
-  /** Start and end of the comment in the first document. */
+  /** The offsets of the comment in the first document. */
   readonly start: number
   readonly end: number
 }
 
+/** What a to-do comment says, before we know which map it is in. */
+interface ParsedTodo {
+  /** The path from that map to the missing value. */
+  readonly relativePath: Path
+  readonly description: string
+  readonly start: number
+  readonly end: number
+  readonly column: number
+}
+
+interface EnclosingKey {
+  readonly key: WrittenKey
+  readonly column: number
+}
+
+interface InsertionPoint {
+  readonly offset: number
+  readonly column: number
+}
+
 const todoMarker = 'TO FILL IN'
-/** Captures the dotted keys and the description of a to-do comment. */
-const todoPattern = /^# ?([\w-]+(?:\.[\w-]+)*): TO FILL IN(?:, *(.*?))?\s*$/
+/** Matches `# tls.host: TO FILL IN, the address`. The description is optional. */
+const todoPattern = /^# ?(?<dottedKeys>[\w-]+(?:\.[\w-]+)*): TO FILL IN(?:, *(?<description>.*?))?\s*$/
 
 /**
- * The continuation lines of a wrapped to-do comment, below `TO FILL IN,`. Unlike commented-out YAML, they
+ * A long description is wrapped onto continuation lines with this prefix. Unlike commented-out YAML, they
  * have no colon.
  */
-const wrappedWords = /^(?:\r?\n *# {3}\w[^:\r\n]*(?![^\r\n]))+/
-
+const continuationPrefix = '#   '
+const continuationLineSource = String.raw` *${continuationPrefix}\w[^:\r\n]*`
+const continuationLinePattern = new RegExp(`^${continuationLineSource}$`)
+/** Matches all continuation lines at the start of a text, each with the line break before it. */
+const continuationLinesPattern = new RegExp(String.raw`^(?:\r?\n${continuationLineSource}(?=[\r\n]|$))+`)
 /**
- * Formats the comment lines for a missing value. `key` is its key, or several keys with dots if their maps
- * are missing too.
+ * Matches a description of only words and commas. No other one is wrapped, because its lines might not be
+ * recognised as continuation lines.
  */
-function formatTodoComment(key: string, words: string, column: number): readonly string[] {
-  const head = `# ${key}: ${todoMarker}`
-  if (words === '') return [head]
-  const line = `${head}, ${words}`
-  return column + line.length <= commentWidth || !/^\w[\w ,]*$/.test(words)
-    ? [line]
-    : [`${head},`, ...wrapComment(words, column, '#   ')]
-}
-
-/**
- * Checks whether a value is empty or in block style, so that an indented key on a later line can be its
- * child.
- */
-const isBlock = ({ kind, isFlow }: YamlNode): boolean =>
-  kind === 'empty' || (!isFlow && (kind === 'map' || kind === 'list'))
-
-/** Returns the to-do comments of a document, each with the path of its missing key. */
-export function findDocumentTodos({ source, root, comments }: ValuesDocument): readonly TodoComment[] {
-  // 1. Parse the comments that are on lines of their own.
-  const todos = comments.flatMap(({ isAlone, start, end, lineStart }) => {
-    const [, keys, words = ''] = (isAlone ? todoPattern.exec(source.slice(start, end)) : null) ?? []
-    if (keys === undefined) return []
-    const isWrapped = source.endsWith(`${todoMarker},`, end)
-    const [continuation = ''] = (isWrapped ? wrappedWords.exec(source.slice(end)) : null) ?? []
-    const description = words || unwrapComments(continuation).trim()
-    return [
-      {
-        keys: keys.split('.'),
-        words: description,
-        start,
-        end: end + continuation.length,
-        column: start - lineStart,
-      },
-    ]
-  })
-  if (todos.length === 0) return []
-  // 2. Find the map that each comment is in, by its indentation. `at` is the offset of a key.
-  const writtenKeys = walkYamlKeys(root)
-  /** The stack of keys that enclose the current position, with their columns. */
-  const enclosingKeys: (WrittenKey & { readonly column: number })[] = []
-  let next = writtenKeys.next()
-  return todos.map(({ keys, column, ...todo }) => {
-    for (; next.done !== true && next.value.at < todo.start; next = writtenKeys.next()) {
-      const place = next.value
-      const placeColumn = place.at - (source.lastIndexOf('\n', place.at - 1) + 1)
-      while ((enclosingKeys.at(-1)?.column ?? -1) >= placeColumn) enclosingKeys.pop()
-      enclosingKeys.push({ ...place, column: placeColumn })
-    }
-    const parent = enclosingKeys.findLast((place) => place.column < column && isBlock(place.value))
-    const [key = null, ...others] = keys
-    return { ...todo, key: others.length > 0 ? null : key, path: [...(parent?.path ?? []), ...keys] }
-  })
-}
+const wrappableDescriptionPattern = /^\w[\w ,]*$/
 
 /** Returns the to-do comments of a values text. The result is empty if it is unreadable. */
 export function findTodoComments(text: string): readonly TodoComment[] {
@@ -95,109 +66,186 @@ export function findTodoComments(text: string): readonly TodoComment[] {
   return document ? findDocumentTodos(document) : []
 }
 
-/** Replaces parts of the first document of a text. */
-export function spliceDocument(
-  { bom, source, eol, isUnended, rest }: ValuesDocument,
-  splices: readonly TextReplacement[],
-): string {
-  const edited = applyTextReplacements(source, splices) ?? source
-  return bom + (isUnended && edited.endsWith(eol) ? edited.slice(0, -eol.length) : edited) + rest
-}
-
-/** Returns the splice that deletes the whole lines of a comment, which must have no YAML beside it. */
-export const createLineRemoval = (
-  { source }: ValuesDocument,
-  { start, end }: Pick<TextReplacement, 'start' | 'end'>,
-): TextReplacement => ({
-  start: findSourceLine(source, start).start,
-  end: findSourceLine(source, end - 1).nextLineStart,
-  text: '',
-})
-
-/**
- * Adds a to-do comment for a missing key, in its map or else in the nearest parent map in block style.
- * Returns the same text if that is not possible, as in JSON.
- */
-export function addTodoComment(text: string, path: Path, words: string): string {
-  const document = parseValuesDocumentCached(text)
-  if (!document || document.root?.isFlow === true) return text
-  const { root, eol } = document
-  const parents = root ? [root, ...findChildrenAlongPath(root, path).map(({ value }) => value)] : []
-  // The value may be a map that lacks only a part, such as a node selector without the name of the pool.
-  const depth = parents
-    .slice(0, path.length)
-    .findLastIndex(
-      ({ isFlow, hasUnsupportedSyntax, children }) => children.length > 0 && !isFlow && !hasUnsupportedSyntax,
-    )
-  const place = findInsertionPoint(document, parents[depth], path[depth] ?? '')
-  const comment = formatTodoComment(path.slice(Math.max(0, depth)).join('.'), words, place.column)
-  const lines = comment.map((line) => ' '.repeat(place.column) + line + eol).join('')
-  const marked = spliceDocument(document, [{ start: place.offset, end: place.offset, text: lines }])
-  return isSameJson(parseValuesDocumentCached(marked)?.values, document.values) ? marked : text
+/** Returns the to-do comments of a document, each with the path of its missing key. */
+export function findDocumentTodos(document: ValuesDocument): readonly TodoComment[] {
+  const findParentPath = createParentPathFinder(document)
+  const todos: TodoComment[] = []
+  for (const comment of document.comments) {
+    const parsedTodo = parseTodo(document.source, comment)
+    if (!parsedTodo) continue
+    const { relativePath, start, end } = parsedTodo
+    const key = relativePath.length === 1 ? (relativePath[0] ?? null) : null
+    const path = [...findParentPath(parsedTodo), ...relativePath]
+    todos.push({ words: parsedTodo.description, start, end, key, path })
+  }
+  return todos
 }
 
 /**
- * Returns where to insert the to-do comment for `key` in a map: above that key if it exists, else below
- * `enabled`, else above the first entry.
+ * Parses a comment with its continuation lines. Returns null if it is no to-do comment on a line of its own.
  */
-function findInsertionPoint(
-  { source }: ValuesDocument,
-  map: YamlNode | undefined,
-  key: string,
-): { offset: number; column: number } {
-  const [first] = map?.children ?? []
-  if (!map || !first) return { offset: source.length, column: 0 }
-  const existingChild = map.children.find(
-    (child, index) => (child.keyNode ? child.key : String(index)) === key,
-  )
-  const enabled = map.children.find((child) => child.key === 'enabled')
-  const getLine = (child: YamlChild) => findSourceLine(source, child.start)
-  const column = first.start - getLine(first).start
-  const startsLine = (child: YamlChild): boolean =>
-    source.slice(getLine(child).start, child.start).trim() === ''
-  const insertBefore = existingChild ?? (enabled ? undefined : first)
-  if (insertBefore && startsLine(insertBefore))
-    return { offset: skipCommentsAbove(source, getLine(insertBefore).start, column), column }
+function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
+  if (!comment.isAlone) return null
+  const { start, end, lineStart } = comment
+  const { dottedKeys, description = '' } = todoPattern.exec(source.slice(start, end))?.groups ?? {}
+  if (dottedKeys === undefined) return null
+  const isWrapped = source.endsWith(`${todoMarker},`, end)
+  const continuationMatch = isWrapped ? continuationLinesPattern.exec(source.slice(end)) : null
+  const continuationText = continuationMatch?.[0] ?? ''
   return {
-    offset: findSourceLine(source, (insertBefore ?? enabled ?? first).value.end).nextLineStart,
-    column,
+    relativePath: dottedKeys.split('.'),
+    description: description || unwrapComments(continuationText).trim(),
+    start,
+    end: end + continuationText.length,
+    column: start - lineStart,
   }
 }
 
 /**
- * Moves an offset up past the comment lines that explain a nested key, so that a to-do comment does not
- * separate them from the key.
+ * Returns a function that finds the path of the map that a comment is in, by its indentation. Call it for the
+ * comments in the order of the text, because it passes over the keys only once.
  */
-function skipCommentsAbove(source: string, offset: number, column: number): number {
-  if (column === 0 || offset === 0) return offset
-  const { start, end } = findSourceLine(source, offset - (source.startsWith('\r\n', offset - 2) ? 2 : 1))
-  const line = source.slice(start, end)
-  const isExplanation =
-    line.startsWith(`${' '.repeat(column)}#`) && !line.includes(todoMarker) && !wrappedWords.test(`\n${line}`)
-  return isExplanation ? skipCommentsAbove(source, start, column) : offset
+function createParentPathFinder({ source, root }: ValuesDocument): (todo: ParsedTodo) => Path {
+  const keys = walkYamlKeys(root)
+  let nextKey = keys.next().value
+  // This stack has the last key that was passed, and the keys around it, the outermost first.
+  const enclosingKeys: EnclosingKey[] = []
+  const passKey = (key: WrittenKey): void => {
+    const lineStart = source.lastIndexOf('\n', key.at - 1) + 1
+    const column = key.at - lineStart
+    const parentIndex = enclosingKeys.findLastIndex((enclosing) => enclosing.column < column)
+    enclosingKeys.splice(parentIndex + 1)
+    enclosingKeys.push({ key, column })
+  }
+  return (todo) => {
+    while (nextKey && nextKey.at < todo.start) {
+      passKey(nextKey)
+      nextKey = keys.next().value
+    }
+    const parent = enclosingKeys.findLast(
+      ({ key, column }) => column < todo.column && canHaveIndentedChildren(key.value),
+    )
+    return parent?.key.path ?? []
+  }
 }
 
-const lacksTodo = (todos: readonly TodoComment[], { path }: TodoComment): boolean =>
-  !todos.some((todo) => isSameJson([...todo.path], [...path]))
+function canHaveIndentedChildren({ kind, isFlow }: YamlNode): boolean {
+  const isCollection = kind === 'map' || kind === 'list'
+  return kind === 'empty' || (isCollection && !isFlow)
+}
 
 /**
- * Updates the to-do comments in the user's `text` when its starting point changes from the text `before` to
- * `after`: adds the new ones, and removes those that no longer apply.
+ * Adds a to-do comment for a missing key, in its map or else in the nearest parent map without braces.
+ * Returns the same text if that is not possible, as in JSON.
  */
-export function moveTodoComments(text: string, before: string, after: string): string {
-  const oldTodos = findTodoComments(before)
-  const newTodos = findTodoComments(after)
-  const obsoleteTodos = oldTodos.filter((todo) => lacksTodo(newTodos, todo))
+export function addTodoComment(text: string, path: Path, description: string): string {
+  const document = parseValuesDocumentCached(text)
+  if (!document || document.root?.isFlow === true) return text
+  const { offset, column, relativePath } = planTodoInsertion(document, path)
+  const commentLines = formatTodoComment(relativePath.join('.'), description, column)
+  const commentText = commentLines.map((line) => ' '.repeat(column) + line + document.eol).join('')
+  const newText = spliceDocument(document, [{ start: offset, end: offset, text: commentText }])
+  const hasSameValues = isSameJson(parseValuesDocumentCached(newText)?.values, document.values)
+  return hasSameValues ? newText : text
+}
+
+/**
+ * Finds the deepest parent of a path that can take a comment line, and the place within it. Without such a
+ * parent, the comment goes to the end of the document.
+ */
+function planTodoInsertion(
+  { root, source }: ValuesDocument,
+  path: Path,
+): InsertionPoint & { readonly relativePath: Path } {
+  const nodesOnPath = root ? [root, ...findChildrenAlongPath(root, path).map(({ value }) => value)] : []
+  // The value itself is no parent. It may exist and lack only a part, such as a node selector without the
+  // name of the pool.
+  const parents = nodesOnPath.slice(0, path.length)
+  const parentDepth = parents.findLastIndex(
+    (node) => node.children.length > 0 && !node.isFlow && !node.hasUnsupportedSyntax,
+  )
+  const siblings = parents[parentDepth]?.children ?? []
+  const [firstSibling] = siblings
+  if (!firstSibling) return { offset: source.length, column: 0, relativePath: path }
+  const column = firstSibling.start - findSourceLine(source, firstSibling.start).start
+  const relativePath = path.slice(parentDepth)
+
+  // The comment goes above the key if that exists, else below `enabled`, else above the first entry.
+  const existingChild = siblings.find(
+    (child, index) => (child.keyNode ? child.key : String(index)) === relativePath[0],
+  )
+  const enabledChild = siblings.find((child) => child.key === 'enabled')
+  const offset =
+    enabledChild && !existingChild
+      ? findOffsetBelow(source, enabledChild)
+      : findOffsetAbove(source, existingChild ?? firstSibling, column)
+  return { offset, column, relativePath }
+}
+
+function findOffsetBelow(source: string, child: YamlChild): number {
+  return findSourceLine(source, child.value.end).nextLineStart
+}
+
+/**
+ * Returns the offset above a child and its comments. A child that shares its line with a dash has no room
+ * above it, so the offset below it is used.
+ */
+function findOffsetAbove(source: string, child: YamlChild, column: number): number {
+  const lineStart = findSourceLine(source, child.start).start
+  const startsLine = source.slice(lineStart, child.start).trim() === ''
+  return startsLine ? skipCommentsAbove(source, lineStart, column) : findOffsetBelow(source, child)
+}
+
+/**
+ * Moves up from the start of a line past the comment lines that explain a nested key, so that a to-do comment
+ * does not separate them from the key.
+ */
+function skipCommentsAbove(source: string, lineStart: number, column: number): number {
+  if (column === 0 || lineStart === 0) return lineStart
+  const lineBreakLength = source.endsWith('\r\n', lineStart) ? 2 : 1
+  const lineAbove = findSourceLine(source, lineStart - lineBreakLength)
+  const lineText = source.slice(lineAbove.start, lineAbove.end)
+  const isCommentInColumn = lineText.startsWith(`${' '.repeat(column)}#`)
+  const isPartOfTodo = lineText.includes(todoMarker) || continuationLinePattern.test(lineText)
+  return isCommentInColumn && !isPartOfTodo ? skipCommentsAbove(source, lineAbove.start, column) : lineStart
+}
+
+/** Formats the lines of a to-do comment that starts at a column, without their indentation. */
+function formatTodoComment(dottedKeys: string, description: string, column: number): readonly string[] {
+  const keyAndMarker = `# ${dottedKeys}: ${todoMarker}`
+  if (description === '') return [keyAndMarker]
+  const singleLine = `${keyAndMarker}, ${description}`
+  const shouldWrap =
+    column + singleLine.length > commentWidth && wrappableDescriptionPattern.test(description)
+  return shouldWrap
+    ? [`${keyAndMarker},`, ...wrapComment(description, column, continuationPrefix)]
+    : [singleLine]
+}
+
+/**
+ * Updates the to-do comments in the user's text when its starting point changes. It removes the comments that
+ * only the old starting point has, and adds those that only the new one has.
+ */
+export function moveTodoComments(userText: string, oldStartText: string, newStartText: string): string {
+  const oldTodos = findTodoComments(oldStartText)
+  const newTodos = findTodoComments(newStartText)
+  const obsoleteTodos = oldTodos.filter(({ path }) => !hasTodoForPath(newTodos, path))
+  const addedTodos = newTodos.filter(({ path }) => !hasTodoForPath(oldTodos, path))
+  let newText = removeTodoComments(userText, obsoleteTodos)
+  for (const todo of addedTodos) newText = addTodoComment(newText, todo.path, todo.words)
+  return newText
+}
+
+/** Removes the to-do comments of a text that have the path of an obsolete one. */
+function removeTodoComments(text: string, obsoleteTodos: readonly TodoComment[]): string {
   const document = obsoleteTodos.length > 0 ? parseValuesDocumentCached(text) : null
-  const withoutObsolete = document
-    ? spliceDocument(
-        document,
-        findDocumentTodos(document).flatMap((todo) =>
-          lacksTodo(obsoleteTodos, todo) ? [] : [createLineRemoval(document, todo)],
-        ),
-      )
-    : text
-  return newTodos
-    .filter((todo) => lacksTodo(oldTodos, todo))
-    .reduce((marked, { path, words }) => addTodoComment(marked, path, words), withoutObsolete)
+  if (!document) return text
+  const removals = findDocumentTodos(document)
+    .filter(({ path }) => hasTodoForPath(obsoleteTodos, path))
+    .map((todo) => createLineRemoval(document, todo))
+  return spliceDocument(document, removals)
+}
+
+function hasTodoForPath(todos: readonly TodoComment[], path: Path): boolean {
+  return todos.some((todo) => isSameJson(todo.path, path))
 }

@@ -2,38 +2,39 @@ import type { Json, Path } from '../json.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from './pattern-tree.ts'
 
-// Walks a user's values and the tree of all chart settings (`Lifetimes`) side by side.
+// Walks a user's values and the tree of all chart settings side by side.
 
-/** A key of the values. `node` is its setting in the tree, or null if no chart version has it. */
+/** A key or list item of the values. */
 export interface SettingKey {
   readonly path: Path
+  /** Its node in the tree of settings, or null if no chart version has it. */
   readonly node: KnownSettingsTree | null
+  /** The node of the map or list that contains it. */
   readonly parent: KnownSettingsTree
 }
 
 /**
- * Yields the keys of values, parents first, down to the maps whose keys the chart does not define. It visits
- * list items separately, and skips everything below a key for which `shouldDescend` returns false.
+ * Yields the keys and list items of the values, parents first. It does not look inside an unknown key, a
+ * setting whose content the chart leaves open, or a key for which `shouldDescend` returns false.
  */
 export function* walkSettingKeys(
   values: Json,
   tree: KnownSettingsTree,
-  shouldDescend: (key: SettingKey) => boolean = ({ node }) => node !== null,
-  path: Path = [],
+  shouldDescend: (key: SettingKey) => boolean = () => true,
+  parentPath: Path = [],
 ): Generator<SettingKey> {
-  if (typeof values !== 'object' || values === null || tree.children.size === 0) return
+  const isScalar = typeof values !== 'object' || values === null
+  const isContentOpen = tree.children.size === 0
+  if (isScalar || isContentOpen) return
   const isList = Array.isArray(values)
-  const items = isList ? findChildForSegment(tree, '[]') : undefined
+  const itemSetting = isList ? findChildForSegment(tree, '[]') : undefined
+  // A list where the chart expects a map is a type error, which the schema check reports.
+  if (isList && !itemSetting) return
   for (const [key, value] of Object.entries(values)) {
-    // A map instead of a list, or the reverse, is a type error, which the schema check reports.
-    if (isList && !items) return
-    const visitedKey: SettingKey = {
-      path: [...path, key],
-      node: (isList ? items : findChildForSegment(tree, key)) ?? null,
-      parent: tree,
-    }
-    yield visitedKey
-    if (visitedKey.node && shouldDescend(visitedKey))
-      yield* walkSettingKeys(value, visitedKey.node, shouldDescend, visitedKey.path)
+    const setting = isList ? itemSetting : findChildForSegment(tree, key)
+    const settingKey: SettingKey = { path: [...parentPath, key], node: setting ?? null, parent: tree }
+    yield settingKey
+    if (setting && shouldDescend(settingKey))
+      yield* walkSettingKeys(value, setting, shouldDescend, settingKey.path)
   }
 }

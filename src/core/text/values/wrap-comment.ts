@@ -6,29 +6,40 @@ export const commentWidth = 56
 /** A last line with fewer characters, such as a single `for`, looks like a mistake. */
 const minLastLineLength = 16
 
-/** Returns the index of the space at which the first line ends; not positive if there is none. */
-function findLineEnd(text: string, maxLength: number): number {
-  const start = text.slice(0, maxLength + 1)
-  // Prefer the last punctuation mark that fits, if the line is not too short then.
-  const clauseEnd = /^.{15,}[;:,.](?= )/.exec(start)?.[0].length
-  if (clauseEnd !== undefined) return clauseEnd
-  const lastSpace = start.lastIndexOf(' ')
-  if (text.length - lastSpace > minLastLineLength) return lastSpace
-  const afterMiddle = start.indexOf(' ', text.length / 2 - 1)
-  return afterMiddle > 0 ? afterMiddle : lastSpace
+/** Even a deeply indented comment gets this many characters in each line. */
+const minTextWidth = 24
+
+/** A line may end after a clause only if this many characters come before the punctuation mark. */
+const minClauseLength = 15
+/** Matches a text up to its last punctuation mark that a space follows. */
+const clausesPattern = new RegExp(`^.{${minClauseLength},}[;:,.](?= )`)
+
+/** Returns the lines of a comment that starts at a column, without their indentation. */
+export function wrapComment(text: string, column: number, prefix = '# '): readonly string[] {
+  const maxLength = Math.max(minTextWidth, commentWidth - column - prefix.length)
+  if (text.length <= maxLength) return [prefix + text]
+  const spaceIndex = findBreakingSpace(text, maxLength)
+  const canBreak = spaceIndex > 0
+  if (!canBreak) return [prefix + text]
+  return [prefix + text.slice(0, spaceIndex), ...wrapComment(text.slice(spaceIndex + 1), column, prefix)]
 }
 
 /**
- * Returns the lines of a comment that starts at a column, without their indentation. A line ends with a
- * clause if it can. If only a word or two would be left for the last line, the last two lines get a similar
- * length.
+ * Returns the index of the space at which the first line ends, or -1 if no space fits. A line ends with a
+ * clause if it can.
  */
-export function wrapComment(text: string, column: number, prefix = '# '): readonly string[] {
-  // Even a deeply indented comment gets 24 characters in each line.
-  const maxLength = Math.max(24, commentWidth - column - prefix.length)
-  const end = findLineEnd(text, maxLength)
-  if (text.length <= maxLength || end <= 0) return [prefix + text]
-  return [prefix + text.slice(0, end), ...wrapComment(text.slice(end + 1), column, prefix)]
+function findBreakingSpace(text: string, maxLength: number): number {
+  // The space itself is not printed, so it may be one character beyond the limit.
+  const longestLine = text.slice(0, maxLength + 1)
+  const fittingClauses = clausesPattern.exec(longestLine)?.[0]
+  if (fittingClauses !== undefined) return fittingClauses.length
+  const lastSpaceIndex = longestLine.lastIndexOf(' ')
+  const isRestLongEnough = text.length - lastSpaceIndex > minLastLineLength
+  if (isRestLongEnough) return lastSpaceIndex
+  // Only a word or two would be left, so the last two lines get a similar length instead.
+  const middleIndex = Math.floor(text.length / 2) - 1
+  const middleSpaceIndex = longestLine.indexOf(' ', middleIndex)
+  return middleSpaceIndex > 0 ? middleSpaceIndex : lastSpaceIndex
 }
 
 /** Joins each comment line to the line above, to compare texts wherever their comments are wrapped. */

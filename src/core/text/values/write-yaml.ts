@@ -13,16 +13,18 @@ import { type Json, isObject, type JsonObject } from '../json.ts'
 // Writes values files and manifests as YAML that people can read, and that Helm reads back unchanged.
 
 /**
- * Quotes strings that Helm would misread, such as `+_0` (a number in Go), which the library does not fully
- * cover.
+ * Quotes the strings that Helm would read as another type, such as `+_0`, which is a number in Go. The
+ * default rules of js-yaml miss some of them.
  */
-function quoteLookAlikes(layout: ScalarLayout): void {
-  const { node } = layout
-  if (layout.style !== SCALAR_STYLE_PLAIN || !node.tag.endsWith(':str')) return
-  if (resolveScalar(node.value).type !== 'text') layout.style = SCALAR_STYLE_SINGLE_QUOTED
+function quoteMisreadStrings(layout: ScalarLayout): void {
+  const { node, style } = layout
+  const isUnquotedString = style === SCALAR_STYLE_PLAIN && node.tag.endsWith(':str')
+  if (!isUnquotedString) return
+  const staysStringInHelm = resolveScalar(node.value).type === 'text'
+  if (!staysStringInHelm) layout.style = SCALAR_STYLE_SINGLE_QUOTED
 }
 
-const scalarStyleRules = [...Object.values(DEFAULT_SCALAR_STYLE_RULES), quoteLookAlikes]
+const scalarStyleRules = [...Object.values(DEFAULT_SCALAR_STYLE_RULES), quoteMisreadStrings]
 
 /**
  * Human-readable YAML: keys in the given order, two spaces, no folding, no aliases. Helm reads back exactly
@@ -32,8 +34,8 @@ export const dumpYaml = (value: Json): string =>
   dump(value, { lineWidth: -1, noRefs: true, scalarStyleRules })
 
 /**
- * Writes a single value for a field that takes YAML, in key order and without a final newline. `parseYaml`
- * reads it back.
+ * Writes a value like `dumpYaml`, but without the final newline, for example for a text field of the form.
+ * `parseYaml` reads it back.
  */
 export const dumpYamlFragment = (value: Json): string => dumpYaml(value).replace(/\n$/, '')
 
@@ -61,20 +63,20 @@ export const dumpManifests = (manifests: readonly Manifest[]): string =>
     .join('')
 
 /** Returns the definition of a schema node, with one `$ref` resolved. */
-function resolveSchemaRef(catalog: Catalog, node: Json | undefined): JsonObject {
-  if (!isObject(node)) return {}
-  const ref = node['$ref']
-  if (typeof ref !== 'string') return node
+function resolveSchemaRef(catalog: Catalog, schemaNode: Json | undefined): JsonObject {
+  if (!isObject(schemaNode)) return {}
+  const ref = schemaNode['$ref']
+  if (typeof ref !== 'string') return schemaNode
   const definitions = catalog.schema['$defs'] as JsonObject
   return (definitions[ref.slice('#/$defs/'.length)] ?? {}) as JsonObject
 }
 
 /**
- * Returns the same tree with keys in the order of the chart's documentation; unknown keys keep their order at
+ * Returns the same tree with keys in the order of the chart's JSON schema. Unknown keys keep their order, at
  * the end.
  */
-function sortBySchema(catalog: Catalog, value: Json, node: JsonObject): Json {
-  const properties = node['properties']
+function sortBySchema(catalog: Catalog, value: Json, schemaNode: JsonObject): Json {
+  const properties = schemaNode['properties']
   if (!isObject(value) || !isObject(properties)) return value
   const schemaKeys = Object.keys(properties).filter((key) => Object.hasOwn(value, key))
   const otherKeys = Object.keys(value).filter((key) => !Object.hasOwn(properties, key))
@@ -87,11 +89,10 @@ function sortBySchema(catalog: Catalog, value: Json, node: JsonObject): Json {
 }
 
 /**
- * Returns the text of a values file: keys in the order of the chart's documentation, two spaces, and quotes
- * around strings that YAML 1.1 would misread. The result is empty if there are no differences from the
- * defaults.
+ * Returns the text of a values file: keys in the order of the chart's schema, two spaces, and quotes around
+ * strings that YAML 1.1 would misread. Without overrides, the text is empty.
  */
-export function dumpValuesYaml(catalog: Catalog, values: JsonObject): string {
-  if (Object.keys(values).length === 0) return ''
-  return dumpYaml(sortBySchema(catalog, values, catalog.schema))
+export function dumpValuesYaml(catalog: Catalog, overrides: JsonObject): string {
+  if (Object.keys(overrides).length === 0) return ''
+  return dumpYaml(sortBySchema(catalog, overrides, catalog.schema))
 }

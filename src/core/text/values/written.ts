@@ -9,18 +9,27 @@ import { parseYamlRoots } from './read-nodes.ts'
  */
 export type WrittenScalar = (path: Path, value: Json) => string | null
 
-/** Finds unquoted scalars in a YAML text, which is parsed on first use. */
+/** Creates the function that looks up spellings in a YAML text. The text is parsed on first use. */
 export function createWrittenScalarFinder(text: string): WrittenScalar {
   let roots: readonly YamlNode[] | null = null
   return (path, value) => {
-    roots ??= parseYamlRoots(text).toReversed()
+    roots ??= parseYamlRoots(text)
     // Of several documents, the last one with the setting counts.
-    const node = roots.map((root) => findYamlNode(root, path)).find((candidate) => candidate !== null)
-    if (!node) return null
-    const isPlain = node.kind === 'scalar' && node.quote === '' && !node.isTagged
-    // `body` is the offset of the value after its anchor. Only numbers and booleans resolve to a `value`.
-    const spelling = isPlain ? text.slice(node.startAfterAnchorAndTag, node.end) : ''
-    const resolved = resolveScalar(spelling)
-    return 'value' in resolved && resolved.value === value ? spelling : null
+    const node = roots.map((root) => findYamlNode(root, path)).findLast((candidate) => candidate !== null)
+    if (!node || !isPlainScalar(node)) return null
+    const spelling = text.slice(node.startAfterAnchorAndTag, node.end)
+    return isSpellingOfValue(spelling, value) ? spelling : null
   }
+}
+
+/** Checks for a scalar without quotes or a tag, whose type depends on its spelling alone. */
+function isPlainScalar({ kind, quote, isTagged }: YamlNode): boolean {
+  return kind === 'scalar' && quote === '' && !isTagged
+}
+
+/** Checks whether Helm reads an unquoted word as this number or boolean. */
+function isSpellingOfValue(spelling: string, value: Json): boolean {
+  const scalar = resolveScalar(spelling)
+  const isNumberOrBoolean = scalar.type === 'int' || scalar.type === 'float' || scalar.type === 'boolean'
+  return isNumberOrBoolean && scalar.value === value
 }

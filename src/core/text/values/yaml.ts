@@ -20,49 +20,10 @@ import type { TextFix } from './mistakes.ts'
 
 // Reads the user's YAML as Helm does, within limits, and with error messages that explain the mistake.
 
-/** Returns why Helm cannot convert a value to JSON. The result is empty if it can. */
-function explainNonJsonValue(value: unknown): string {
-  if (typeof value === 'number' && !Number.isFinite(value))
-    return t`infinity and not-a-number are not valid values`
-  const isScalar = value === null || ['string', 'number', 'boolean'].includes(typeof value)
-  return isScalar || Array.isArray(value) || isObject(value as Json)
-    ? ''
-    : t`this type of value is not supported`
-}
-
-const explainInvalidKey = (key: unknown): string =>
-  key === null ? t`a key must not be empty or null` : t`a key must not be a list or a map`
-
-/**
- * Builds lists for js-yaml. `addItem` returns an error message, and `identify` is only needed to write YAML.
- */
-const jsonList = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:seq', {
-  create: () => [],
-  addItem: (list, item) => {
-    list.push(item)
-    return explainNonJsonValue(item)
-  },
-  finalize: (list) => list,
-  identify: () => false,
-})
-
-/** js-yaml tags that produce plain JSON and report the place of anything that JSON cannot represent. */
-const jsonTags = [
-  defineMappingTag('tag:yaml.org,2002:map', createJsonMapOptions(explainInvalidKey, explainNonJsonValue)),
-  jsonList,
-]
-
-/**
- * The parser events of a YAML text, cached for the last text: values, lines and places are read from the same
- * events. Throws a `YAMLException` for invalid YAML.
- */
-export const parseYamlEvents = memoizeRecent((source: string): readonly Event[] =>
-  readYamlEvents(source, { maxDepth: inputLimits.depth }),
-)
-
-/** Why a text is not readable YAML, and where (both from 1). */
+/** Why a text is not readable YAML. The line and the column count from 1. */
 export interface Unreadable {
   readonly ok: false
+  /** The line and column in words, followed by the reason. */
   readonly message: string
   readonly line: number
   readonly column: number
@@ -70,85 +31,72 @@ export interface Unreadable {
   readonly endColumn?: number
   readonly fix?: TextFix
 }
-type ParsedYaml = { readonly ok: true; readonly value: Json } | Unreadable
 
-const schema = (helmYamlOptions.schema ?? FAILSAFE_SCHEMA).withTags(jsonTags)
-
-const formatPosition = (line: number, column: number): string => t`Line ${line}, column ${column}:`
-
-/** Creates an error at a place of the text, which the message includes. */
-export function createYamlError(reason: string, line = 1, column = 1): Unreadable {
-  return { ok: false, message: `${formatPosition(line, column)} ${reason}`, line, column }
-}
+type YamlResult = { readonly ok: true; readonly value: Json } | Unreadable
+type ValuesResult = { readonly ok: true; readonly values: JsonObject } | Unreadable
 
 /**
- * Returns the error message without line and column, which change if the text is embedded in another file.
+ * When js-yaml adds a value to a map or list, our callback returns an error message, or this if the value is
+ * valid.
  */
-export const getYamlErrorReason = ({ message, line, column }: Unreadable): string =>
-  message.slice(formatPosition(line, column).length + 1)
+const noErrorMessage = ''
+/** Matches a `---` below the first line. Without one, a text has a single document. */
+const laterDocumentMarkerPattern = /[\r\n]---/
+const byteOrderMark = '\ufeff'
 
-/** Reads the first document of a YAML text as JSON, like Helm; an empty text is null. Its work is bounded. */
-export function parseYaml(text: string): ParsedYaml {
-  if (text.length > inputLimits.textCharacters) return createYamlError(limitMessages.textCharacters(text))
-  const source = extractFirstDocument(text.startsWith('\ufeff') ? text.slice(1) : text)
-  try {
-    const [value = null] = constructFromEvents(reorderMergeKeys(source, parseYamlEvents(source)), {
-      source,
-      schema,
-      json: true,
-      maxAliases: inputLimits.aliases,
-      maxTotalMergeKeys: inputLimits.mergedKeys,
-    }) as Json[]
-    const count = countNodes(value, inputLimits.depth)
-    if (count === Infinity) return createYamlError(limitMessages.depth())
-    if (count > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
-    return { ok: true, value }
-  } catch (error) {
-    if (!(error instanceof YAMLException)) throw error
-    const { reason, line, column, ...rest } = explainYamlError(error, source)
-    return { ...createYamlError(reason, line, column), ...rest }
-  }
-}
-
-/**
- * Returns the number of values in a tree, infinite if it is too deep; stops counting soon after the limit.
- */
-export function countNodes(value: Json, depth: number): number {
-  if (typeof value !== 'object' || value === null) return 1
-  if (depth === 0) return Infinity
-  let nodes = 1
-  for (const item of Object.values(value)) {
-    nodes += countNodes(item, depth - 1)
-    if (nodes > inputLimits.expandedValues) break
-  }
-  return nodes
-}
-
-type ReadValues = { readonly ok: true; readonly values: JsonObject } | Unreadable
+// These two tags make js-yaml build plain JSON, and fail at the line of anything that JSON cannot represent.
+const jsonMapTag = defineMappingTag(
+  'tag:yaml.org,2002:map',
+  createJsonMapOptions(explainInvalidKey, explainNonJsonValue),
+)
+const jsonListTag = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:seq', {
+  create: () => [],
+  addItem: (list, item) => {
+    list.push(item)
+    return explainNonJsonValue(item)
+  },
+  finalize: (list) => list,
+  // This is only needed to write YAML.
+  identify: () => false,
+})
+const jsonSchema = (helmYamlOptions.schema ?? FAILSAFE_SCHEMA).withTags([jsonMapTag, jsonListTag])
 
 /**
  * Reads a values file like Helm 4: YAML 1.1 words and numbers, duplicate keys (the last wins), keys converted
  * to strings, and several documents merged (Helm 3 uses the first). An empty text is an empty map; anything
  * but a map at the top is an error.
  */
-export const readValues = memoizeRecent(readValuesFile)
+export const readValues = memoizeRecent(readValuesUncached)
 
-function readValuesFile(text: string): ReadValues {
-  const documents = /[\r\n]---/.test(text) ? splitDocuments(text) : []
-  if (documents.length === 0) return readMap(text)
+/**
+ * Returns the parser events of a YAML text. The last result is cached, because both the values and the syntax
+ * tree of a text are built from them.
+ * @throws YAMLException
+ */
+export const parseYamlEvents = memoizeRecent((source: string): readonly Event[] =>
+  readYamlEvents(source, { maxDepth: inputLimits.depth }),
+)
+
+function readValuesUncached(text: string): ValuesResult {
+  if (!laterDocumentMarkerPattern.test(text)) return readDocumentValues(text)
+  const documents = splitDocuments(text)
+  if (documents.length === 0) return readDocumentValues(text)
   if (documents.length > inputLimits.documents)
     return createYamlError(limitMessages.documents(documents.length))
-  const files: JsonObject[] = []
+  const valuesByDocument: JsonObject[] = []
   for (const document of documents) {
-    const result = readMap(document.text)
-    if (!result.ok)
-      return createYamlError(getYamlErrorReason(result), document.linesBefore + result.line, result.column)
-    files.push(result.values)
+    const result = readDocumentValues(document.text)
+    if (!result.ok) {
+      const lineInWholeText = document.linesBefore + result.line
+      return createYamlError(getYamlErrorReason(result), lineInWholeText, result.column)
+    }
+    valuesByDocument.push(result.values)
   }
-  return { ok: true, values: mergeValuesFiles(files) }
+  return { ok: true, values: mergeValuesFiles(valuesByDocument) }
 }
 
-function readMap(text: string): ReadValues {
+/** Reads a single document, which must be a map or empty. */
+function readDocumentValues(text: string): ValuesResult {
   const parsed = parseYaml(text)
   if (!parsed.ok) return parsed
   const { value } = parsed
@@ -158,4 +106,87 @@ function readMap(text: string): ReadValues {
   return createYamlError(
     t`a values file must be a map of settings ("key: value"), but this is ${actualType}.`,
   )
+}
+
+/**
+ * Reads the first document of a YAML text as any JSON value, like Helm; an empty text is null. `inputLimits`
+ * bounds the work.
+ */
+export function parseYaml(text: string): YamlResult {
+  if (text.length > inputLimits.textCharacters) return createYamlError(limitMessages.textCharacters(text))
+  const source = extractFirstDocument(
+    text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text,
+  )
+  try {
+    const value = constructJson(source)
+    const valueCount = countNodes(value, inputLimits.depth)
+    const isTooDeep = valueCount === Infinity
+    if (isTooDeep) return createYamlError(limitMessages.depth())
+    if (valueCount > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
+    return { ok: true, value }
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error
+    const { reason, line, column, ...endColumnAndFix } = explainYamlError(error, source)
+    return { ...createYamlError(reason, line, column), ...endColumnAndFix }
+  }
+}
+
+/** @throws YAMLException */
+function constructJson(source: string): Json {
+  const events = reorderMergeKeys(source, parseYamlEvents(source))
+  const documentValues = constructFromEvents(events, {
+    source,
+    schema: jsonSchema,
+    json: true,
+    maxAliases: inputLimits.aliases,
+    maxTotalMergeKeys: inputLimits.mergedKeys,
+  }) as Json[]
+  return documentValues[0] ?? null
+}
+
+/**
+ * Counts the maps, lists and scalars in a tree, and stops soon after `inputLimits.expandedValues`. Returns
+ * Infinity if the tree has more than `maxDepth` levels, so that it exceeds any limit.
+ */
+export function countNodes(value: Json, maxDepth: number): number {
+  if (typeof value !== 'object' || value === null) return 1
+  if (maxDepth === 0) return Infinity
+  let valueCount = 1
+  for (const child of Object.values(value)) {
+    valueCount += countNodes(child, maxDepth - 1)
+    if (valueCount > inputLimits.expandedValues) break
+  }
+  return valueCount
+}
+
+/** Returns why Helm cannot convert a value to JSON, or `noErrorMessage` if it can. */
+function explainNonJsonValue(value: unknown): string {
+  if (typeof value === 'number' && !Number.isFinite(value)) {
+    return t`infinity and not-a-number are not valid values`
+  }
+  const isScalar = value === null || ['string', 'number', 'boolean'].includes(typeof value)
+  const isJson = isScalar || Array.isArray(value) || isObject(value as Json)
+  return isJson ? noErrorMessage : t`this type of value is not supported`
+}
+
+function explainInvalidKey(key: unknown): string {
+  return key === null ? t`a key must not be empty or null` : t`a key must not be a list or a map`
+}
+
+/** Creates an error whose message begins with its line and column. */
+export function createYamlError(reason: string, line = 1, column = 1): Unreadable {
+  return { ok: false, message: formatMessagePrefix(line, column) + reason, line, column }
+}
+
+/**
+ * Returns the reason that `createYamlError` was given: the message without its line and column, which change
+ * if the text is embedded in another file.
+ */
+export function getYamlErrorReason({ message, line, column }: Unreadable): string {
+  return message.slice(formatMessagePrefix(line, column).length)
+}
+
+function formatMessagePrefix(line: number, column: number): string {
+  const position = t`Line ${line}, column ${column}:`
+  return `${position} `
 }

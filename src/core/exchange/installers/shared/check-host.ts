@@ -118,13 +118,10 @@ export function listHostRemedies({ requiredObject, help }: HostCheck, shell: She
   if (help?.kind === 'preparation')
     return [{ title: help.label, alternatives: [{ note: '', script: buildShellScript(help.text, shell) }] }]
   if (help?.kind !== 'manifest') return []
-  const noLaterCommands = ''
   // Unlike `kubectl apply`, `kubectl create` never changes a class that exists.
   const create = (manifest: string): Script =>
     buildScriptWithInput(
-      formatCommandText('kubectl create', ['--filename', '-']),
-      noLaterCommands,
-      manifest,
+      { readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest },
       shell,
     )
   const alternatives = help.otherHostVariant

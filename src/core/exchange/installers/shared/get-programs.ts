@@ -115,11 +115,8 @@ export function createLocalCluster(nodes: number, system: OperatingSystem): Scri
   if (nodes < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
   const workers = '  - role: worker\n'.repeat(Math.min(nodes, maxWorkers))
   const config = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
-  const noLaterCommands = ''
   return buildScriptWithInput(
-    formatCommandText('kind create cluster', ['--config', '-']),
-    noLaterCommands,
-    config,
+    { readingCommand: formatCommandText('kind create cluster', ['--config', '-']), input: config },
     system === 'windows' ? 'powershell' : 'posix',
   )
 }

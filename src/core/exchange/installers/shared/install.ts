@@ -171,7 +171,10 @@ function buildHostlessSteps(
     readsFiles: step.id === 'install' && !isPasted,
     script:
       step.id === 'install' && isPasted
-        ? buildScriptWithInput(saveValuesOnServerCommand, commands.text, pastedValues, 'posix')
+        ? buildScriptWithInput(
+            { readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text },
+            'posix',
+          )
         : buildShellScript(commands.text, runsOnServer ? 'posix' : shell),
   }))
 }
@@ -245,7 +248,10 @@ function buildStageStep(
   const script =
     input === ''
       ? buildShellScript(commands, shell)
-      : buildScriptWithInput(firstCommand, otherCommands.join('\n'), input, shell)
+      : buildScriptWithInput(
+          { readingCommand: firstCommand, input, laterCommands: otherCommands.join('\n') },
+          shell,
+        )
   return { id, title, script, note, result: '', readsFiles: false }
 }
 

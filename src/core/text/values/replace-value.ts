@@ -1,0 +1,199 @@
+import type { Json } from '../json.ts'
+import { dropAnchors, type PatchState, type ValuePlace } from './edit-children.ts'
+import { type BlockValueLines, detectFlowStyle, formatBlockValue, formatFlowValue } from './format-value.ts'
+import { findSourceLine, type YamlNode } from './nodes.ts'
+import type { YamlComment } from './read-document.ts'
+
+// Rewrites a whole value in a YAML text, where it cannot be edited child by child. "Flow" style uses braces
+// and brackets, and "block" style uses indentation.
+
+/** Matches `|` and `|-`, which start a multi-line string. */
+const blockScalarHeaderPattern = /^\|-?$/
+const onlySpacesPattern = /^ +$/
+
+/**
+ * Adds the text replacement for a new value to `state`. Comments on their own lines and the comment after the
+ * value are kept, and so is its anchor where possible.
+ */
+export function replaceWholeValue(state: PatchState, place: ValuePlace, newValue: Json): void {
+  dropAnchors(state, place.node)
+  if (place.depth === 0) replaceRoot(state, place.node, newValue)
+  else if (place.isInFlow) replaceInFlow(state, place, newValue)
+  else replaceInBlock(state, place, newValue)
+}
+
+function replaceRoot({ document, replacements }: PatchState, root: YamlNode, newValue: Json): void {
+  const { linesBelow } = formatBlockValue(newValue, document.style, 'own-lines')
+  const text = linesBelow.length > 0 ? linesBelow.join(document.eol) : '{}'
+  replacements.push({ start: root.start, end: root.end, text })
+}
+
+/**
+ * Replaces a value within braces or brackets. The comments inside the old value move in front of the new one.
+ */
+function replaceInFlow(state: PatchState, place: ValuePlace, newValue: Json): void {
+  const { document, replacements } = state
+  const { node } = place
+  const surroundingStyle = detectFlowStyle(document, node)
+  const shouldKeepDoubleQuotes = typeof newValue === 'string' && node.quote === '"'
+  const style: typeof surroundingStyle = shouldKeepDoubleQuotes
+    ? { ...surroundingStyle, isJson: true }
+    : surroundingStyle
+  const valueText = formatFlowValue(newValue, style)
+  if (node.kind === 'empty') {
+    const separator = place.hasColon ? ' ' : ': '
+    replacements.push({ start: node.end, end: node.end, text: separator + valueText })
+    return
+  }
+  const newlineWithIndent = document.eol + ' '.repeat(place.column)
+  const commentLines = findCommentsInRange(state, node.start, node.end).map(
+    ({ start, end }) => document.source.slice(start, end) + newlineWithIndent,
+  )
+  replacements.push({ start: node.start, end: node.end, text: commentLines.join('') + valueText })
+}
+
+/** Replaces a value after the key or dash of a block. */
+function replaceInBlock(state: PatchState, place: ValuePlace, newValue: Json): void {
+  const { node } = place
+  const position = place.isItem ? 'after-dash' : 'after-key'
+  const formatted = formatBlockValue(newValue, state.document.style, position, node.quote)
+  const areBothInline = !isBlockStyle(node) && node.kind !== 'empty' && formatted.linesBelow.length === 0
+  const canReplaceInline =
+    areBothInline && findCommentsInRange(state, node.startAfterAnchorAndTag, node.end).length === 0
+  if (canReplaceInline) replaceInline(state, node, newValue, formatted.inlineText)
+  else replaceLines(state, place, newValue, formatted)
+}
+
+/**
+ * Replaces only the value itself. Its anchor stays, unless it has a tag: then both are dropped, because the
+ * tag could change the type of the new value.
+ */
+function replaceInline(state: PatchState, node: YamlNode, newValue: Json, text: string): void {
+  const start = node.isTagged ? node.start : node.startAfterAnchorAndTag
+  state.replacements.push({ start, end: node.end, text })
+  const keptAnchor = node.isTagged ? null : getDefinedAnchor(node)
+  if (keptAnchor !== null) state.valuesByAnchor.set(keptAnchor, newValue)
+}
+
+/** Replaces everything from the colon or dash to the end of the old value's last line. */
+function replaceLines(
+  state: PatchState,
+  place: ValuePlace,
+  newValue: Json,
+  formatted: BlockValueLines,
+): void {
+  const { source, eol } = state.document
+  const start = place.afterIndicatorOffset
+  const { end } = findSourceLine(source, place.node.end)
+  const oldComments = findCommentsInRange(state, start, end)
+
+  // In a list item with several lines, an anchor would belong to the first key.
+  const isMultilineItem = place.isItem && formatted.linesBelow.length > 0
+  const keptAnchor = isMultilineItem ? null : getDefinedAnchor(place.node)
+  if (keptAnchor !== null) state.valuesByAnchor.set(keptAnchor, newValue)
+
+  const firstLine =
+    formatFirstLine(source, place, formatted, keptAnchor) + extractTrailingComment(source, place, oldComments)
+  const laterLines = formatLaterLines(source, place, formatted, oldComments)
+  state.replacements.push({ start, end, text: [firstLine, ...laterLines].join(eol) })
+}
+
+/** Formats the text after the colon or dash. For a value on one line, it keeps the old spaces before it. */
+function formatFirstLine(
+  source: string,
+  place: ValuePlace,
+  formatted: BlockValueLines,
+  anchor: string | null,
+): string {
+  const parts: string[] = []
+  if (anchor !== null) parts.push(`&${anchor}`)
+  if (formatted.inlineText !== '') parts.push(formatted.inlineText)
+  if (parts.length === 0) return ''
+  const oldSpacing = source.slice(place.afterIndicatorOffset, place.node.start)
+  const canKeepSpacing = formatted.linesBelow.length === 0 && onlySpacesPattern.test(oldSpacing)
+  return (canKeepSpacing ? oldSpacing : ' ') + parts.join(' ')
+}
+
+/**
+ * Returns the comment for the end of the new first line, with the spaces before it, or else an empty string.
+ * That is the comment on the old first line, or else the one after a closing bracket or quote.
+ */
+function extractTrailingComment(
+  source: string,
+  place: ValuePlace,
+  oldComments: readonly YamlComment[],
+): string {
+  const firstLineEnd = findSourceLine(source, place.afterIndicatorOffset).end
+  const lastLineEnd = findSourceLine(source, place.node.end).end
+  const firstLineComment = oldComments.find(({ start }) => start < firstLineEnd)
+  const lastLineComment = oldComments.find((comment) => comment.end === lastLineEnd && !comment.isAlone)
+  // In block style, the comment on the last line is about the last child only.
+  const comment = isBlockStyle(place.node) ? firstLineComment : (firstLineComment ?? lastLineComment)
+  return comment ? source.slice(findWhiteSpaceStart(source, comment.start), comment.end) : ''
+}
+
+/**
+ * Returns the lines below the key or dash: the rest of the new value, and the old comments that had lines of
+ * their own. The comments come first if the whole value is below the key.
+ */
+function formatLaterLines(
+  source: string,
+  place: ValuePlace,
+  formatted: BlockValueLines,
+  oldComments: readonly YamlComment[],
+): readonly string[] {
+  const valueLines = indentValueLines(place, formatted)
+  const ownLineComments = oldComments.filter((comment) => comment.isAlone)
+  const startsBelowKey = formatted.inlineText === ''
+  if (startsBelowKey || valueLines.length === 0) {
+    const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
+    return [...commentLines, ...valueLines]
+  }
+  // The comments move to the column of the key or dash, so that they do not become part of a multi-line
+  // string.
+  const indentation = ' '.repeat(place.column)
+  return [...valueLines, ...ownLineComments.map(({ start, end }) => indentation + source.slice(start, end))]
+}
+
+/**
+ * Indents the lines below the key or dash to match it. A multi-line string that replaces another one keeps
+ * the old column.
+ */
+function indentValueLines(
+  { node, column }: ValuePlace,
+  { inlineText, linesBelow }: BlockValueLines,
+): readonly string[] {
+  const replacesBlockScalar = blockScalarHeaderPattern.test(inlineText) && node.blockScalarColumn > column
+  if (!replacesBlockScalar) return shiftLines(linesBelow, column)
+  const currentIndent = linesBelow.find((line) => line !== '')?.search(/[^ ]/) ?? 0
+  return shiftLines(linesBelow, node.blockScalarColumn - currentIndent)
+}
+
+/** Moves the lines that are not empty to the right, or to the left if `columnCount` is negative. */
+function shiftLines(lines: readonly string[], columnCount: number): readonly string[] {
+  if (columnCount < 0) return lines.map((line) => line.slice(Math.abs(columnCount)))
+  return lines.map((line) => (line === '' ? '' : ' '.repeat(columnCount) + line))
+}
+
+/**
+ * Returns the name of the anchor (`&name`) that a value defines. An alias only refers to one, and gives null.
+ */
+function getDefinedAnchor(node: YamlNode): string | null {
+  return node.kind === 'alias' ? null : node.anchor
+}
+
+function isBlockStyle({ kind, isFlow }: YamlNode): boolean {
+  const isCollection = kind === 'map' || kind === 'list'
+  return kind === 'block-scalar' || (isCollection && !isFlow)
+}
+
+function findCommentsInRange({ document }: PatchState, start: number, end: number): readonly YamlComment[] {
+  return document.comments.filter((comment) => comment.start >= start && comment.start < end)
+}
+
+/** Returns the start of the spaces and tabs that end at an offset. */
+function findWhiteSpaceStart(source: string, offset: number): number {
+  let start = offset
+  while (source[start - 1] === ' ' || source[start - 1] === '\t') start--
+  return start
+}
