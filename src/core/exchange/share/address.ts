@@ -9,97 +9,33 @@ import {
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { addTodoComment, findTodoComments } from '../../text/values/todo-comments.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments } from '../../text/values/wrap-comment.ts'
 import { missingParts } from './config-schema.ts'
 
-// The page keeps the configuration in the URL of the address bar (the "address"). Free text could be a
-// secret, so the address leaves it out. This file records what an address lacks, and tells whoever opens it.
+// The page keeps the configuration in the URL of the address bar. Free text could be a secret, so the URL
+// omits it. This file works out what a URL omits, and tells whoever opens that URL.
 
-/**
- * A piece of a config other than a known setting, such as `comments` or `release`. `partTitles` explains
- * each.
- */
-type MissingPart = (typeof missingParts)[number]
+/** Something other than a known setting that a URL can omit, such as `comments`. URLs store these names. */
+type PartName = (typeof missingParts)[number]
 
-/** The content that an address lacks. It contains no text of the user. */
+/** Names what a URL omits. It contains no text of the user. */
 export interface MissingContent {
-  /** Dotted paths of the schema. A setting may lack only a part of its value. */
+  /** The dotted paths of the settings whose value is omitted, entirely or partly. */
   readonly settings: readonly string[]
-  readonly parts: readonly MissingPart[]
+  readonly parts: readonly PartName[]
 }
 
-/**
- * This comment ends the values file of an incomplete address. It stays with drafts, downloads and later
- * links.
- */
-const incompleteComment =
-  '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
-/**
- * The text to search for. It lacks the first `#`, which unwrapping removes if another comment comes before
- * it.
- */
-const incompleteCommentText = unwrapComments(`\n${incompleteComment}`).trim()
-
-/** Adding a to-do comment parses the text again, and a longer list would not help the reader. */
-const maxNamedSettings = 20
-
-/**
- * If the config was opened from an incomplete address, returns what the user has still not filled in; null if
- * nothing is missing.
- */
-export function findStillMissingContent({
-  text,
-  overrides,
-  confirmedChecks,
-  cluster,
-}: Config): MissingContent | null {
-  const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
-  // `cluster.previous` is the running release. The mark in `confirmedChecks` says that its values are
-  // incomplete.
-  const isPartial = cluster.previous !== null && confirmedChecks.includes(incompletePreviousValuesMarker)
-  return isPartial || settings.length > 0
-    ? normalizeMissingContent({ settings, parts: isPartial ? ['running'] : [] })
-    : null
-}
-
-/**
- * Keeps the names of the settings that a chart version has, and replaces all others with the part `unknown`.
- */
-export function normalizeMissingContent({ settings, parts }: MissingContent): MissingContent {
-  const hasUnknown = !settings.every(isKnownSetting)
-  return {
-    settings: [...new Set(settings.filter(isKnownSetting))],
-    parts: missingParts.filter((part) => parts.includes(part) || (part === 'unknown' && hasUnknown)),
-  }
-}
-
-/**
- * Returns the part of a config that may appear in the address bar, and what that part lacks (null if it is
- * complete).
- */
-export function reduceToAddress(config: Config): {
+interface ConfigForUrl {
+  /** The config without its free text. */
   readonly safe: Config
+  /** Null if the URL omits nothing. */
   readonly missing: MissingContent | null
-} {
-  const { safe, freeText, missing } = splitOffFreeText(config)
-  const missingEarlier = findStillMissingContent(config)
-  if (freeText.length === 0) return { safe, missing: missingEarlier }
-  // The first key of a path in the config names the part. `cluster.previous` has the running values.
-  const affectedParts = new Set(
-    freeText.map(({ path: [section, field] }) => (field === 'previous' ? 'running' : section)),
-  )
-  // The part `release` also stands for the other facts about the cluster.
-  if (affectedParts.has('cluster')) affectedParts.add('release')
-  const parts = missingParts.filter((part) => affectedParts.has(part) || missingEarlier?.parts.includes(part))
-  return {
-    safe,
-    missing: normalizeMissingContent({ settings: [...missing, ...(missingEarlier?.settings ?? [])], parts }),
-  }
 }
 
-const partTitles: Readonly<Record<MissingPart, () => string>> = {
+const titlesByPart: Readonly<Record<PartName, () => string>> = {
   unknown: () => t`unknown settings`,
   running: () => t`a part of the running values`,
   release: () => t`a name or version of the cluster`,
@@ -108,61 +44,157 @@ const partTitles: Readonly<Record<MissingPart, () => string>> = {
   comments: () => t`comments`,
 }
 
-/** Names everything that an address lacks, as one list. */
-export function formatMissingContent({ settings, parts }: MissingContent): string {
-  const overflow = settings.length > maxNamedSettings ? [t`${settings.length - maxNamedSettings} more`] : []
-  return [
-    ...settings.slice(0, maxNamedSettings),
-    ...overflow,
-    ...parts.map((part) => partTitles[part]()),
-  ].join(', ')
+/**
+ * This comment ends a values file that came from an incomplete URL. It stays with drafts, downloads and later
+ * links.
+ */
+const incompleteFileComment =
+  '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
+
+/** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
+const unwrappedIncompleteFileComment = unwrapComments(`\n${incompleteFileComment}`).trim()
+
+/** Adding a to-do comment parses the text again, and a longer list would not help the reader. */
+const maxNamedSettings = 20
+
+/** Returns the config as it may appear in the address bar, and what is omitted from it. */
+export function reduceToAddress(config: Config): ConfigForUrl {
+  const { safe: safeConfig, freeText, missing: newlyOmittedSettings } = splitOffFreeText(config)
+  const omittedEarlier = findStillMissingContent(config)
+  if (freeText.length === 0) return { safe: safeConfig, missing: omittedEarlier }
+
+  const newlyOmittedParts = new Set(freeText.map(({ path }) => toPartName(path)))
+  const parts = missingParts.filter(
+    (part) => newlyOmittedParts.has(part) || omittedEarlier?.parts.includes(part),
+  )
+  const settings = [...newlyOmittedSettings, ...(omittedEarlier?.settings ?? [])]
+  return { safe: safeConfig, missing: normalizeMissingContent({ settings, parts }) }
 }
 
-const lacksValues = ({ settings, parts }: MissingContent): boolean =>
-  settings.length > 0 || parts.includes('unknown') || parts.includes('running')
-
-/** Tells whoever opens an address what it lacks. It may be a bookmark of the reader. */
-export const describeMissing = (missing: MissingContent, { cluster }: Config): readonly string[] => [
-  t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatMissingContent(missing)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
-  ...(cluster.previous && lacksValues(missing) ? [t`The effect on the running cluster is unknown.`] : []),
-]
+/**
+ * Returns the name under which a URL lists free text at a path in the config. For example, `mutes.some-rule`
+ * gives `mutes`. A result that is no `PartName`, such as `overrides`, is not listed.
+ */
+function toPartName([configField, nestedField]: Path): Path[number] | undefined {
+  // `cluster.previous` describes the running release.
+  if (nestedField === 'previous') return 'running'
+  // The part `release` also stands for the other facts about the cluster, such as its version.
+  if (configField === 'cluster') return 'release'
+  return configField
+}
 
 /**
- * Records in the config what its address lacked. The settings then count as still to fill in, and the effect
- * of a change as unknown.
+ * For a config that was opened from an incomplete URL, returns what the user has not filled in yet. Returns
+ * null if the config is complete.
  */
-export function markMissing(config: Config, missing: MissingContent): Config {
-  const { settings, parts } = missing
-  if (settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')) return config
-  const { overrides, cluster, confirmedChecks } = config
-  const file =
-    Object.keys(overrides).length > 0 ? writeOverridesIntoText(config.text, overrides) : config.text
-  const markedSettings = new Set(
-    [...findTodoComments(file), ...listSettingsMissingFromUrl(file, overrides)].map(({ path }) =>
-      path.join('.'),
-    ),
-  )
-  const paths = settings
-    .filter((setting) => !markedSettings.has(setting))
-    .map((setting) => setting.split('.'))
-  // A setting that is absent gets a to-do comment in its place. The others get a comment at the end of the
-  // file.
-  const absentPaths = paths
-    .filter((path) => getAtPath(overrides, path) === undefined)
-    .slice(0, maxNamedSettings)
-  const markedText = absentPaths.reduce((text, path) => addTodoComment(text, path, leftOutTodoText), file)
-  const partialComments = paths
-    .filter((path) => !absentPaths.includes(path))
-    .map((path) => buildIncompleteSettingComment(path.join('.')))
-  // Unknown settings have no name for a to-do comment, so only new running values can settle them, too.
-  const isPartial = cluster.previous !== null && lacksValues({ settings: [], parts })
-  const textWithFinalNewline = markedText.replace(/(?<=[^\n])$/, '\n')
+export function findStillMissingContent({
+  text,
+  overrides,
+  confirmedChecks,
+  cluster,
+}: Config): MissingContent | null {
+  const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
+  const hasRunningRelease = cluster.previous !== null
+  // The marker is no check. It is stored among the confirmed checks so that it outlasts edits of the file.
+  const areRunningValuesIncomplete =
+    hasRunningRelease && confirmedChecks.includes(incompletePreviousValuesMarker)
+  if (areRunningValuesIncomplete) return normalizeMissingContent({ settings, parts: ['running'] })
+  if (settings.length > 0) return normalizeMissingContent({ settings, parts: [] })
+  return null
+}
+
+/** Removes duplicates, and replaces the settings that no chart version has with the part `unknown`. */
+export function normalizeMissingContent({ settings, parts }: MissingContent): MissingContent {
+  const hasUnknownSetting = !settings.every(isKnownSetting)
+  return {
+    settings: [...new Set(settings.filter(isKnownSetting))],
+    parts: missingParts.filter((part) => parts.includes(part) || (part === 'unknown' && hasUnknownSetting)),
+  }
+}
+
+/** Names everything that a URL omits, separated by commas. */
+export function formatMissingContent({ settings, parts }: MissingContent): string {
+  const names = settings.slice(0, maxNamedSettings)
+  if (settings.length > maxNamedSettings) names.push(t`${settings.length - maxNamedSettings} more`)
+  names.push(...parts.map((part) => titlesByPart[part]()))
+  return names.join(', ')
+}
+
+/** Returns the warnings for whoever opens an incomplete URL, which may be their own or somebody else's. */
+export function describeMissing(omitted: MissingContent, { cluster }: Config): readonly string[] {
+  const warnings = [
+    t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatMissingContent(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
+  ]
+  const areValuesOmitted = omitted.settings.length > 0 || hasUnnamedValues(omitted.parts)
+  if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
+  return warnings
+}
+
+/** Whether the parts include values for which the URL names no setting. */
+function hasUnnamedValues(parts: readonly PartName[]): boolean {
+  return parts.includes('unknown') || parts.includes('running')
+}
+
+/**
+ * Records in the config what its URL omitted. The omitted settings then count as still to fill in, and the
+ * effect of a change as unknown.
+ */
+export function markMissing(config: Config, { settings, parts }: MissingContent): Config {
+  const isOnlyProseOmitted =
+    settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')
+  if (isOnlyProseOmitted) return config
+
+  const { cluster, confirmedChecks } = config
+  // A comment cannot mark a value without a name. So the running values are marked as incomplete instead,
+  // until the user provides them again.
+  const shouldMarkRunningValues = cluster.previous !== null && hasUnnamedValues(parts)
   return {
     ...config,
-    text:
-      textWithFinalNewline +
-      partialComments.join('') +
-      (unwrapComments(markedText).includes(incompleteCommentText) ? '' : incompleteComment),
-    confirmedChecks: isPartial ? [...confirmedChecks, incompletePreviousValuesMarker] : confirmedChecks,
+    text: addOmissionComments(config, settings),
+    confirmedChecks: shouldMarkRunningValues
+      ? [...confirmedChecks, incompletePreviousValuesMarker]
+      : confirmedChecks,
   }
+}
+
+/**
+ * Returns the values file with a comment for each omitted setting. A setting without any value gets a to-do
+ * comment in its place, up to `maxNamedSettings`. Every remaining setting gets a comment at the end of the
+ * file.
+ */
+function addOmissionComments({ text, overrides }: Config, omittedSettings: readonly string[]): string {
+  const hasOverrides = Object.keys(overrides).length > 0
+  let valuesText = hasOverrides ? writeOverridesIntoText(text, overrides) : text
+
+  const omittedPaths = listUncommentedPaths(omittedSettings, valuesText, overrides)
+  const todoPaths = omittedPaths
+    .filter((path) => getAtPath(overrides, path) === undefined)
+    .slice(0, maxNamedSettings)
+  for (const path of todoPaths) {
+    valuesText = addTodoComment(valuesText, path, leftOutTodoText)
+  }
+
+  const endComments = omittedPaths
+    .filter((path) => !todoPaths.includes(path))
+    .map((path) => buildIncompleteSettingComment(path.join('.')))
+  const hasFileComment = unwrapComments(valuesText).includes(unwrappedIncompleteFileComment)
+  if (!hasFileComment) endComments.push(incompleteFileComment)
+  return ensureFinalNewline(valuesText) + endComments.join('')
+}
+
+/** Returns the paths of the settings that no to-do comment and no comment about an omission names yet. */
+function listUncommentedPaths(
+  dottedPaths: readonly string[],
+  valuesText: string,
+  overrides: JsonObject,
+): readonly Path[] {
+  const comments = [...findTodoComments(valuesText), ...listSettingsMissingFromUrl(valuesText, overrides)]
+  const commentedPaths = new Set(comments.map(({ path }) => path.join('.')))
+  return dottedPaths
+    .filter((dottedPath) => !commentedPaths.has(dottedPath))
+    .map((dottedPath) => dottedPath.split('.'))
+}
+
+function ensureFinalNewline(text: string): string {
+  return text === '' || text.endsWith('\n') ? text : `${text}\n`
 }

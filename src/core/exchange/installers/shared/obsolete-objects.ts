@@ -10,17 +10,22 @@ export function formatArgoResource(object: JsonObject): string {
   return [group, read.string(object, ['kind']), read.scalarAsString(object, ['metadata', 'name'])].join(':')
 }
 
-const getObjectId = (object: JsonObject): string =>
-  `${formatArgoResource(object)} ${read.scalarAsString(object, ['metadata', 'namespace'])}`
-
 /**
  * Lists the objects that are no longer rendered after a change. Helm deletes them, but a sync of Argo CD does
  * not.
  */
 export function findObsoleteObjects(
-  before: readonly Manifest[],
-  after: readonly Manifest[],
+  oldManifests: readonly Manifest[],
+  newManifests: readonly Manifest[],
 ): readonly JsonObject[] {
-  const remainingIds = new Set(after.map(({ object }) => object && getObjectId(object)))
-  return before.flatMap(({ object }) => (object && !remainingIds.has(getObjectId(object)) ? [object] : []))
+  const remainingIds = new Set(listObjects(newManifests).map(getObjectId))
+  return listObjects(oldManifests).filter((object) => !remainingIds.has(getObjectId(object)))
+}
+
+function listObjects(manifests: readonly Manifest[]): readonly JsonObject[] {
+  return manifests.map(({ object }) => object).filter((object) => object !== null)
+}
+
+function getObjectId(object: JsonObject): string {
+  return `${formatArgoResource(object)} ${read.scalarAsString(object, ['metadata', 'namespace'])}`
 }

@@ -8,47 +8,51 @@ import { chartSource, type InstalledChart } from './commands.ts'
 // Supports installations without internet access, where the images and the chart come from the user's own
 // registry.
 
+/** The form of `InstalledChart` that is an object, and not only a version string. */
+type ChartDetails = Exclude<InstalledChart, string>
+
 /**
- * Returns the folder of the chart in the user's registry, `oci://HOST/charts`. Returns null unless the values
+ * Returns the URL of the charts in the user's registry, `oci://HOST/charts`. Returns null unless the values
  * suggest an offline installation: they must set a registry for all images, and turn telemetry off.
  */
 export function findOfflineChartFolder({ overrides }: Pick<Config, 'overrides'>): string | null {
   const registry = read.string(overrides, splitDottedPath('controlPlane.advanced.defaultImageRegistry'))
   const isOffline = registry !== '' && read.object(overrides, ['telemetry'])['enabled'] === false
-  return isOffline ? `oci://${registry.replace(/\/+$/, '')}/charts` : null
+  if (!isOffline) return null
+  const registryWithoutFinalSlash = registry.replace(/\/+$/, '')
+  return `oci://${registryWithoutFinalSlash}/charts`
 }
 
-/** Adds the registry folder from which the chart is installed; that is null for the public repository. */
-export const addChartLocation = (
+/** Returns the chart with the URL of the user's registry. The URL is null for the public repository. */
+export function addChartLocation(
   config: Pick<Config, 'overrides'>,
-  chart: InstalledChart,
-): Exclude<InstalledChart, string> => ({
-  ...(typeof chart === 'string' ? { chartVersion: chart } : chart),
-  folder: findOfflineChartFolder(config),
-})
+  chartOrVersion: InstalledChart,
+): ChartDetails {
+  const chart = typeof chartOrVersion === 'string' ? { chartVersion: chartOrVersion } : chartOrVersion
+  return { ...chart, folder: findOfflineChartFolder(config) }
+}
 
 /**
- * Returns the commands that copy all images, and without internet access the chart, into the user's own
- * registry.
+ * Returns the commands that copy all images into the user's registry. For an offline installation, they also
+ * copy the chart.
  */
 export function formatMirrorCommands(
   config: Pick<Config, 'overrides'>,
-  chart: Pick<Catalog, 'chartVersion' | 'userChart'>,
+  { chartVersion, userChart }: Pick<Catalog, 'chartVersion' | 'userChart'>,
   images: readonly MirroredImage[],
 ): string {
-  const folder = findOfflineChartFolder(config)
-  const { repository, chart: name } = chartSource
-  // `chart.own` is a chart package that the user has provided. It is not in the public repository, so it is
-  // not copied.
-  return [
-    ...images.map(({ from, to }) =>
-      formatCommandText('docker buildx imagetools create', ['--tag', to], from),
-    ),
-    ...(folder === null || chart.userChart
-      ? []
-      : [
-          formatCommandText('helm pull', name, ['--version', chart.chartVersion], ['--repo', repository]),
-          formatCommandText('helm push', `${name}-${chart.chartVersion}.tgz`, folder),
-        ]),
-  ].join('\n')
+  const commands = images.map(({ from, to }) =>
+    formatCommandText('docker buildx imagetools create', ['--tag', to], from),
+  )
+  const offlineRepositoryUrl = findOfflineChartFolder(config)
+  // A chart package that the user has provided cannot be pulled from the public repository.
+  const shouldCopyChart = offlineRepositoryUrl !== null && !userChart
+  if (shouldCopyChart) {
+    const { repository: publicRepositoryUrl, chart: chartName } = chartSource
+    commands.push(
+      formatCommandText('helm pull', chartName, ['--version', chartVersion], ['--repo', publicRepositoryUrl]),
+      formatCommandText('helm push', `${chartName}-${chartVersion}.tgz`, offlineRepositoryUrl),
+    )
+  }
+  return commands.join('\n')
 }

@@ -7,13 +7,17 @@ import type { InstallerId } from '../../../tool-names.ts'
  */
 export type OwningObject = Pick<InstallerDetails, 'name' | 'namespace'>
 
-/** Returns the existing object of the release if this tool installed it, and `defaultObject` otherwise. */
+/**
+ * Returns the existing object of the running release if this installer manages it, and `defaultObject`
+ * otherwise.
+ */
 export function findOwningObject(
   { cluster }: Pick<Config, 'cluster'>,
-  tool: InstallerId,
+  installerId: InstallerId,
   defaultObject: OwningObject,
 ): OwningObject {
-  // `cluster.previous` describes the release that already runs, if there is one.
-  const installer = cluster.previous?.installer
-  return installer?.tool === tool ? { name: installer.name, namespace: installer.namespace } : defaultObject
+  const runningRelease = cluster.previous
+  const installer = runningRelease?.installer
+  if (installer?.tool !== installerId) return defaultObject
+  return { name: installer.name, namespace: installer.namespace }
 }

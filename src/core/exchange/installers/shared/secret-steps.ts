@@ -6,8 +6,7 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 import { actionsSecret, isPrivateFile, privateFolder, secretValuesFile } from './private-files.ts'
 import type { SecretsInstruction, DownloadFormat, TargetFile } from './target.ts'
 
-// The install steps for secret values. A "private" file contains secrets, and is in a folder that Git
-// ignores.
+// The install steps for secret values. Files that contain secrets are in a folder that Git ignores.
 
 interface Installation {
   readonly target: Pick<DownloadFormat, 'adaptSecretsInstruction'>
@@ -18,49 +17,53 @@ interface Installation {
 }
 
 /**
- * Returns the step that gets the private files to the tool without committing them; empty if there are none.
+ * Lists one step, which gets the secret files to the installer without a commit. Without secret files, the
+ * list is empty.
  */
-export const buildSecretsSteps = (installation: Installation): readonly InstallStep[] =>
-  installation.files.some(({ name }) => isPrivateFile(name))
-    ? [toInstallStep('secrets', chooseSecretsInstruction(installation), installation.shell)]
-    : []
+export function buildSecretsSteps(installation: Installation): readonly InstallStep[] {
+  const hasSecretFiles = installation.files.some(({ name }) => isPrivateFile(name))
+  if (!hasSecretFiles) return []
+  return [toInstallStep('secrets', chooseSecretsInstruction(installation), installation.shell)]
+}
 
 /**
- * Returns the step that asks the user to replace the placeholders of omitted secrets; empty if no file has
- * one.
+ * Lists one step, which asks the user to replace the placeholders of omitted secrets. If no file has a
+ * placeholder, the list is empty.
  */
 export function buildFillInSecretsSteps(
   { files, shell }: Installation,
   placeholder: string,
 ): readonly InstallStep[] {
-  // If there are private files, the other files have the placeholder only in comments, so they are not
-  // listed.
-  const privateFiles = files.filter(({ name }) => isPrivateFile(name))
-  const names = (privateFiles.length > 0 ? privateFiles : files)
-    .filter(({ text }) => text.includes(placeholder))
-    .map(({ name }) => name)
-  const note = t`Replace every ${placeholder} in ${names.join(', ')}.`
-  return names.length > 0 ? [toInstallStep('fill-in', { title: t`Fill in the secrets`, note }, shell)] : []
+  const secretFiles = files.filter(({ name }) => isPrivateFile(name))
+  // If there are secret files, the remaining files have the placeholder only in comments.
+  const filesToSearch = secretFiles.length > 0 ? secretFiles : files
+  const fileNames = filesToSearch.filter(({ text }) => text.includes(placeholder)).map(({ name }) => name)
+  if (fileNames.length === 0) return []
+  const note = t`Replace every ${placeholder} in ${fileNames.join(', ')}.`
+  return [toInstallStep('fill-in', { title: t`Fill in the secrets`, note }, shell)]
 }
 
-const toInstallStep = (
-  id: string,
-  { commands = '', ...step }: SecretsInstruction,
-  shell: Shell,
-): InstallStep => ({
-  ...createInstallStep({ ...step, id }, [commands], shell),
-  readsFiles: true,
-})
+function toInstallStep(id: string, instruction: SecretsInstruction, shell: Shell): InstallStep {
+  const { commands = '', ...texts } = instruction
+  const step = createInstallStep({ ...texts, id }, [commands], shell)
+  // Even a step without commands is about the downloaded files, so the user must save them first.
+  return { ...step, readsFiles: true }
+}
 
-function chooseSecretsInstruction({ target, kind, files }: Installation): SecretsInstruction {
+function chooseSecretsInstruction({
+  target: downloadFormat,
+  kind: fleetKind,
+  files,
+}: Installation): SecretsInstruction {
   const defaultInstruction = {
     title: t`Keep the secrets out of Git`,
     note: t`Git ignores ${privateFolder}. Keep a copy in a safe place: every upgrade needs it.`,
-    // If all files are private, the later commands must run in their folder.
+    // If all files are in the secrets folder, the later commands must run there.
     commands: files.every(({ name }) => isPrivateFile(name)) ? formatCommandText('cd', privateFolder) : '',
   }
-  if (target.adaptSecretsInstruction) return target.adaptSecretsInstruction(defaultInstruction)
-  if (kind === 'pull-requests')
+  if (downloadFormat.adaptSecretsInstruction)
+    return downloadFormat.adaptSecretsInstruction(defaultInstruction)
+  if (fleetKind === 'pull-requests')
     return {
       title: t`Save the secret values in GitHub`,
       note: t`The workflow reads them from this Actions secret. Anyone who can push a branch can use it.`,

@@ -13,64 +13,27 @@ const kubeconfigFile = 'oidc.kubeconfig'
 const clusterCaFile = 'cluster-ca.crt'
 
 /** The scopes that put a claim into the token. Source: OpenID Connect Core 1.0, section 5.4. */
-const scopes: ReadonlyMap<string, string> = new Map([
+const scopesByClaim: ReadonlyMap<string, string> = new Map([
   ['email', 'email'],
   ['name', 'profile'],
   ['preferred_username', 'profile'],
 ])
 
-const formatConfigCommand = (verb: string, entry: string, ...options: readonly ShellOption[]): string =>
-  formatCommandText(`kubectl config ${verb}`, entry, ['--kubeconfig', kubeconfigFile], ...options)
-
 /**
- * Returns the step that writes a kubeconfig without credentials, with which users sign in with OIDC. It is
- * empty if OIDC is not set up.
+ * Lists one step, which writes a kubeconfig without credentials: users sign in with OIDC. The list is empty
+ * if OIDC is not set up.
  */
-export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values, { release: { name } }) => {
+export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
   const loginArguments = buildLoginArguments(values)
   if (!loginArguments) return []
-  const server = findServerUrl(values)
-  const notes = [
-    t`Run this while connected. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,
-    ...(server ? [] : [t`Replace ADDRESS with the address at which users reach the API.`]),
-    ...(readApiServerFlag(values, apiFiles.issuerCa.flag)
-      ? [t`Their computers must trust the CA of the issuer.`]
-      : []),
-    ...(readApiServerFlag(values, '--oidc-groups-claim')
-      ? [t`Dex and Okta send groups only with --exec-arg=--oidc-extra-scope=groups.`]
-      : []),
-  ]
+  const serverUrl = findServerUrl(values)
   return [
     {
       id: 'users',
       runsInVirtualCluster: true,
       title: t`Create the kubeconfig for users`,
-      note: notes.join(' '),
-      commands: [
-        formatCommandText(
-          'kubectl get',
-          'configmap/kube-root-ca.crt',
-          ['--namespace', 'default'],
-          ['--output', String.raw`jsonpath={.data.ca\.crt}`],
-          redirectToFile(clusterCaFile),
-        ),
-        formatConfigCommand(
-          'set-cluster',
-          name,
-          ['--server', server || 'https://ADDRESS'],
-          ['--certificate-authority', clusterCaFile],
-          ['--embed-certs'],
-        ),
-        formatConfigCommand(
-          'set-credentials',
-          'oidc',
-          ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
-          ['--exec-command', 'kubectl'],
-          ...loginArguments.map((arg): ShellOption => ['--exec-arg', arg]),
-        ),
-        formatConfigCommand('set-context', name, ['--cluster', name], ['--user', 'oidc']),
-        formatConfigCommand('use-context', name),
-      ],
+      note: formatNote(values, serverUrl),
+      commands: listKubeconfigCommands(release.name, serverUrl ?? 'https://ADDRESS', loginArguments),
     },
   ]
 }
@@ -80,20 +43,73 @@ export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values
  * int128/kubelogin docs/usage.md.
  */
 function buildLoginArguments(values: JsonObject): readonly string[] | null {
-  const issuer = readApiServerFlag(values, '--oidc-issuer-url')
-  const client = readApiServerFlag(values, '--oidc-client-id')
-  const scope = scopes.get(readApiServerFlag(values, '--oidc-username-claim'))
-  if (issuer === '' || client === '') return null
-  return [
+  const issuerUrl = readApiServerFlag(values, '--oidc-issuer-url')
+  const clientId = readApiServerFlag(values, '--oidc-client-id')
+  if (issuerUrl === '' || clientId === '') return null
+  const loginArguments = [
     'oidc-login',
     'get-token',
-    `--oidc-issuer-url=${issuer}`,
-    `--oidc-client-id=${client}`,
-    ...(scope ? [`--oidc-extra-scope=${scope}`] : []),
+    `--oidc-issuer-url=${issuerUrl}`,
+    `--oidc-client-id=${clientId}`,
+  ]
+  const scope = scopesByClaim.get(readApiServerFlag(values, '--oidc-username-claim'))
+  if (scope) loginArguments.push(`--oidc-extra-scope=${scope}`)
+  return loginArguments
+}
+
+/** Returns the URL at which users reach the API; null if the values do not tell. */
+function findServerUrl(values: JsonObject): string | null {
+  const exportedUrl = read.string(values, splitDottedPath('exportKubeConfig.server'))
+  if (exportedUrl !== '') return exportedUrl
+  const dnsName = findApiDnsName(values)
+  return dnsName ? `https://${dnsName.name}` : null
+}
+
+function formatNote(values: JsonObject, serverUrl: string | null): string {
+  const hasCustomIssuerCa = readApiServerFlag(values, apiFiles.issuerCa.flag) !== ''
+  const hasGroupsClaim = readApiServerFlag(values, '--oidc-groups-claim') !== ''
+  const sentences = [
+    t`Run this while connected. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,
+  ]
+  if (serverUrl === null) sentences.push(t`Replace ADDRESS with the address at which users reach the API.`)
+  if (hasCustomIssuerCa) sentences.push(t`Their computers must trust the CA of the issuer.`)
+  if (hasGroupsClaim)
+    sentences.push(t`Dex and Okta send groups only with --exec-arg=--oidc-extra-scope=groups.`)
+  return sentences.join(' ')
+}
+
+function listKubeconfigCommands(
+  clusterName: string,
+  serverUrl: string,
+  loginArguments: readonly string[],
+): string[] {
+  return [
+    formatCommandText(
+      'kubectl get',
+      'configmap/kube-root-ca.crt',
+      ['--namespace', 'default'],
+      ['--output', String.raw`jsonpath={.data.ca\.crt}`],
+      redirectToFile(clusterCaFile),
+    ),
+    formatConfigCommand(
+      'set-cluster',
+      clusterName,
+      ['--server', serverUrl],
+      ['--certificate-authority', clusterCaFile],
+      ['--embed-certs'],
+    ),
+    formatConfigCommand(
+      'set-credentials',
+      'oidc',
+      ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
+      ['--exec-command', 'kubectl'],
+      ...loginArguments.map((argument): ShellOption => ['--exec-arg', argument]),
+    ),
+    formatConfigCommand('set-context', clusterName, ['--cluster', clusterName], ['--user', 'oidc']),
+    formatConfigCommand('use-context', clusterName),
   ]
 }
 
-function findServerUrl(values: JsonObject): string {
-  const api = findApiDnsName(values)
-  return read.string(values, splitDottedPath('exportKubeConfig.server')) || (api ? `https://${api.name}` : '')
+function formatConfigCommand(verb: string, entryName: string, ...options: readonly ShellOption[]): string {
+  return formatCommandText(`kubectl config ${verb}`, entryName, ['--kubeconfig', kubeconfigFile], ...options)
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { markAsReadFile } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { chooseValuesDelivery } from './values-delivery.ts'
+import { chooseValuesDelivery, type ValuesDelivery } from './values-delivery.ts'
 
 const give = (target: 'helm' | 'vcluster', whole: JsonObject, hasSecrets = false) =>
   chooseValuesDelivery(
@@ -12,21 +12,25 @@ const give = (target: 'helm' | 'vcluster', whole: JsonObject, hasSecrets = false
   )
 
 test.each(['helm', 'vcluster'] as const)('%s gets no values if nothing is changed', (target) =>
-  expect(give(target, {})).toEqual({ options: [], input: '', inFile: null }),
+  expect(give(target, {})).toEqual<ValuesDelivery>({ options: [], input: '', inFile: null }),
 )
 
 test('Helm reads them from its input', () =>
-  expect(give('helm', { a: 1 })).toEqual({ options: [['--values', '-']], input: 'a: 1\n', inFile: null }))
+  expect(give('helm', { a: 1 })).toEqual<ValuesDelivery>({
+    options: [['--values', '-']],
+    input: 'a: 1\n',
+    inFile: null,
+  }))
 
 test('secrets stay in a file', () =>
-  expect(give('helm', { a: 'b' }, true)).toEqual({
+  expect(give('helm', { a: 'b' }, true)).toEqual<ValuesDelivery>({
     options: [['--values', markAsReadFile('values.yaml')]],
     input: '',
     inFile: 'secret',
   }))
 
 test.each([false, true])('the vCluster CLI always gets a file; with secrets: %s', (hasSecrets) =>
-  expect(give('vcluster', { a: 1 }, hasSecrets)).toEqual({
+  expect(give('vcluster', { a: 1 }, hasSecrets)).toEqual<ValuesDelivery>({
     options: [['--values', markAsReadFile('values.yaml')]],
     input: '',
     inFile: 'always',

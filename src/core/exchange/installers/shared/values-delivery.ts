@@ -32,15 +32,16 @@ const prepareForPasting = (text: string): string =>
  * in its history.
  */
 export function chooseValuesDelivery(
-  source: NonNullable<DownloadFormat['valuesSource']>,
+  toolReadsFrom: NonNullable<DownloadFormat['valuesSource']>,
   { files, allValues }: Pick<DownloadValues, 'files' | 'allValues'>,
   hasSecrets: boolean,
 ): ValuesDelivery {
   const fileOptions = buildValuesFileOptions(...files.map(({ name }) => name))
   if (Object.keys(allValues).length === 0) return { options: [], input: '', inFile: null }
-  if (source === 'file') return { options: fileOptions, input: '', inFile: 'always' }
+  if (toolReadsFrom === 'file') return { options: fileOptions, input: '', inFile: 'always' }
   if (hasSecrets) return { options: fileOptions, input: '', inFile: 'secret' }
-  const input = prepareForPasting(files[0].text)
-  if (!isPasteable(input)) return { options: fileOptions, input: '', inFile: 'unsuitable' }
-  return { options: [['--values', '-']], input, inFile: null }
+  // Only secrets go into a second file, so here the first file has all values.
+  const stdinText = prepareForPasting(files[0].text)
+  if (!isPasteable(stdinText)) return { options: fileOptions, input: '', inFile: 'unsuitable' }
+  return { options: [['--values', '-']], input: stdinText, inFile: null }
 }

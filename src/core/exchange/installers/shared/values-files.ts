@@ -3,17 +3,21 @@ import { type TargetFile, type DownloadInput } from './target.ts'
 import { buildDownloadValues } from './download-values.ts'
 
 /**
- * Returns the download for a command-line tool: a shell script called `name` with the install commands, and
- * the values files that it reads.
+ * Returns the download for a command-line tool: a shell script with the install commands, followed by the
+ * values files that the script reads.
  */
 export function buildInstallScriptFiles(
-  install: InstallCommands,
-  name: string,
+  installCommands: InstallCommands,
+  scriptName: string,
   input: DownloadInput,
 ): readonly [TargetFile, ...TargetFile[]] {
-  const { config, catalog: chart, view } = input
-  const values = buildDownloadValues(input).files
-  const files = values.map((file) => file.name)
-  const commands = formatInstallScript(install, { config, chart, files, manifests: view.manifests })
-  return [{ name, text: `${commands}\n`, language: 'shell' }, ...values]
+  const { config, catalog, view: renderResult } = input
+  const valuesFiles = buildDownloadValues(input).files
+  const scriptText = formatInstallScript(installCommands, {
+    config,
+    chart: catalog,
+    files: valuesFiles.map((file) => file.name),
+    manifests: renderResult.manifests,
+  })
+  return [{ name: scriptName, text: `${scriptText}\n`, language: 'shell' }, ...valuesFiles]
 }

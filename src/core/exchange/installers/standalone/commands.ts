@@ -17,43 +17,54 @@ import { type HostlessInstallInput, type HostlessStep, buildNodeCheckStep } from
 import type { InstallerOperations } from '../shared/operations.ts'
 
 // The commands that install, upgrade and remove Standalone: vCluster as a service on Linux machines, without
-// a host cluster. Source of all commands and places: loft-sh/vcluster-docs deploy/control-plane/binary,
+// a host cluster. Source of all commands and file paths: loft-sh/vcluster-docs deploy/control-plane/binary,
 // version 0.38.
 
 export const standaloneSettingsFile = '/etc/vcluster/vcluster.yaml'
 export const standaloneDataFolder = '/var/lib/vcluster'
 const systemdUnit = 'vcluster.service'
 
+const latestReleaseUrlPath = 'latest/download'
+
+function formatReleaseUrlPath(chart: InstalledChart): ShellWord {
+  return concatShellWords('download/v', getInstalledChartVersion(chart))
+}
+
 /**
- * Runs the install script of the chart's version, or of the latest version if `chart` is null. Pass each
- * option and each value as a separate word.
+ * Builds the command that downloads the install script of a GitHub release and runs it. Pass each option and
+ * each value as a separate argument.
  */
-function runInstallScript(chart: InstalledChart | null, ...words: readonly string[]): PrintedCommand {
-  const release =
-    chart === null ? 'latest/download' : concatShellWords('download/v', getInstalledChartVersion(chart))
+function buildInstallScriptCommand(
+  releaseUrlPath: ShellWord,
+  ...scriptArguments: readonly string[]
+): PrintedCommand {
   const url = concatShellWords(
     'https://github.com/loft-sh/vcluster/releases/',
-    release,
+    releaseUrlPath,
     '/install-standalone.sh',
   )
-  const run = buildShellCommand('sh -s', { shellText: `-- ${words.map(shellQuote).join(' ')}` })
+  const runCommand = buildShellCommand('sh -s', {
+    shellText: `-- ${scriptArguments.map(shellQuote).join(' ')}`,
+  })
   return shellCode`${buildShellCommand('curl -sSfL', url)} \
-  | ${run}`
+  | ${runCommand}`
 }
 
 export const buildSystemctlCommand = (verb: 'restart' | 'start' | 'stop' | 'is-active'): PrintedCommand =>
   buildShellCommand(`systemctl ${verb}`, systemdUnit)
 
-const makeFolder = buildShellCommand('mkdir', ['--parents'], '/etc/vcluster')
+const makeFolderCommand = buildShellCommand('mkdir', ['--parents'], '/etc/vcluster')
 
-/** The command that saves its standard input as the settings file. */
+/** The command that saves its standard input as the values file of the machine. */
 export const saveStandaloneSettingsCommand = joinCommandLines(
-  makeFolder,
+  makeFolderCommand,
   buildShellCommand('tee', standaloneSettingsFile, redirectToFile('/dev/null')),
 ).text
 
-/** Copies a file over the settings file, and keeps a numbered backup of the old one for a rollback. */
-const copySettings = (file: ShellWord): PrintedCommand =>
+/**
+ * The command copies a file over the values file of the machine, and keeps a numbered backup for a rollback.
+ */
+const buildCopyValuesCommand = (file: ShellWord): PrintedCommand =>
   buildShellCommand(
     'cp',
     ['--backup', 'numbered'],
@@ -64,49 +75,45 @@ const copySettings = (file: ShellWord): PrintedCommand =>
 /** Options of the install script that get the licence from vCluster Platform. */
 const licenceOptions = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
 
-function buildInstallStep({
-  name,
-  chart,
-  machines,
-  isLicensed,
-  isFips,
-  valuesFileName,
-}: HostlessInstallInput): HostlessStep {
+function buildInstallStep(input: HostlessInstallInput): HostlessStep {
+  const { name, chart, machines: plan, isLicensed, isFips, valuesFileName } = input
+  const scriptArguments = ['--vcluster-name', name]
+  if (isFips) scriptArguments.push('--fips')
+  if (isLicensed) scriptArguments.push(...licenceOptions)
+
+  // Without a file, an earlier command has already saved the values on the machine.
+  const copyCommands =
+    valuesFileName === null ? [] : [makeFolderCommand, buildCopyValuesCommand(valuesFileName)]
+  const notes = [t`The cluster has no load balancer, Ingress controller or metrics until you add them.`]
+  if (isLicensed) {
+    notes.unshift(
+      t`Replace PLATFORM_URL and ACCESS_KEY: these settings need a licence from vCluster Platform.`,
+    )
+  }
   return {
     id: 'install',
-    title: machines.machines.length === 1 ? t`Install` : t`Install on the first machine`,
+    title: plan.machines.length === 1 ? t`Install` : t`Install on the first machine`,
     commands: joinCommandLines(
-      // Without a file, an earlier command has already saved the settings on the machine.
-      ...(valuesFileName === null ? [] : [makeFolder, copySettings(valuesFileName)]),
-      runInstallScript(
-        chart,
-        '--vcluster-name',
-        name,
-        ...(isFips ? ['--fips'] : []),
-        ...(isLicensed ? licenceOptions : []),
-      ),
+      ...copyCommands,
+      buildInstallScriptCommand(formatReleaseUrlPath(chart), ...scriptArguments),
     ),
     result: '',
-    note: [
-      ...(isLicensed
-        ? [t`Replace PLATFORM_URL and ACCESS_KEY: these settings need a licence from vCluster Platform.`]
-        : []),
-      t`The cluster has no load balancer, Ingress controller or metrics until you add them.`,
-    ].join(' '),
+    note: notes.join(' '),
   }
 }
 
 /** Says which ports must be open between the machines. */
 function describeOpenPorts({ machines, controlPlaneCount, store }: MachinePlan): string {
   if (machines.length === 1) return t`Open port 8443 (TCP) for kubectl.`
-  return controlPlaneCount > 1 && store === 'embedded-etcd'
+  const hasSeveralEtcdMembers = controlPlaneCount > 1 && store === 'embedded-etcd'
+  return hasSeveralEtcdMembers
     ? t`Open ports 8443 and 2379 to 2380 (TCP) on the control plane, and 8472 (UDP) between all machines.`
     : t`Open port 8443 (TCP) on the control plane, and 8472 (UDP) between all machines.`
 }
 
-const buildCheckStep = (machines: MachinePlan): HostlessStep => ({
+const buildCheckStep = (plan: MachinePlan): HostlessStep => ({
   id: 'check',
-  title: machines.machines.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
+  title: plan.machines.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
   commands: joinCommandLines(
     buildShellCommand('systemctl is-active', systemdUnit, 'kubelet'),
     buildShellCommand('ls', '/etc/vcluster'),
@@ -114,7 +121,12 @@ const buildCheckStep = (machines: MachinePlan): HostlessStep => ({
     buildShellCommand('sysctl', 'fs.inotify.max_user_watches'),
   ),
   result: t`it must be unused, and have no swap`,
-  note: `${t`If a service is active or the folder exists, stop: the machine is in use.`} ${t`The swapon command must print nothing, and the inotify limit must be at least 524288.`} ${t`The machine needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`} ${describeOpenPorts(machines)}`,
+  note: [
+    t`If a service is active or the folder exists, stop: the machine is in use.`,
+    t`The swapon command must print nothing, and the inotify limit must be at least 524288.`,
+    t`The machine needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`,
+    describeOpenPorts(plan),
+  ].join(' '),
 })
 
 export const buildControlPlaneTokenCommand = (): PrintedCommand =>
@@ -124,23 +136,29 @@ export const buildControlPlaneTokenCommand = (): PrintedCommand =>
     ['--expires', '1h'],
   )
 
+/** Returns the steps that add the remaining control-plane machines and the workers, if there are any. */
 function buildJoinSteps({ controlPlaneCount, workerCount }: MachinePlan): readonly HostlessStep[] {
-  const result = t`prints the curl command for joining`
-  const controlPlanesStep: HostlessStep = {
-    id: 'join',
-    title: t`Add the other ${controlPlaneCount - 1} control-plane machines`,
-    commands: buildControlPlaneTokenCommand(),
-    result,
-    note: t`Run that line as root on one machine at a time, and wait until its node is Ready.`,
+  const expectedOutput = t`prints the curl command for joining`
+  const steps: HostlessStep[] = []
+  if (controlPlaneCount > 1) {
+    steps.push({
+      id: 'join',
+      title: t`Add the other ${controlPlaneCount - 1} control-plane machines`,
+      commands: buildControlPlaneTokenCommand(),
+      result: expectedOutput,
+      note: t`Run that line as root on one machine at a time, and wait until its node is Ready.`,
+    })
   }
-  const workersStep: HostlessStep = {
-    id: 'nodes',
-    title: workerCount === 1 ? t`Add the worker` : t`Add ${workerCount} workers`,
-    commands: buildWorkerTokenCommand(),
-    result,
-    note: t`Run that line as root on each worker. Keep it secret: anyone who has it can add a node.`,
+  if (workerCount > 0) {
+    steps.push({
+      id: 'nodes',
+      title: workerCount === 1 ? t`Add the worker` : t`Add ${workerCount} workers`,
+      commands: buildWorkerTokenCommand(),
+      result: expectedOutput,
+      note: t`Run that line as root on each worker. Keep it secret: anyone who has it can add a node.`,
+    })
   }
-  return [...(controlPlaneCount > 1 ? [controlPlanesStep] : []), ...(workerCount > 0 ? [workersStep] : [])]
+  return steps
 }
 
 const buildConnectStep = (): HostlessStep => ({
@@ -160,11 +178,11 @@ const buildConnectStep = (): HostlessStep => ({
 })
 
 /** Returns all steps from empty machines to a reachable cluster. */
-export const buildStandaloneInstallSteps = (setup: HostlessInstallInput): readonly HostlessStep[] => [
-  buildCheckStep(setup.machines),
-  buildInstallStep(setup),
-  ...buildJoinSteps(setup.machines),
-  buildNodeCheckStep(setup.machines),
+export const buildStandaloneInstallSteps = (input: HostlessInstallInput): readonly HostlessStep[] => [
+  buildCheckStep(input.machines),
+  buildInstallStep(input),
+  ...buildJoinSteps(input.machines),
+  buildNodeCheckStep(input.machines),
   buildConnectStep(),
 ]
 
@@ -179,8 +197,8 @@ export const buildStandaloneUpgradeCommand = (
   ...options: readonly string[]
 ): PrintedCommand =>
   chainCommands(
-    copySettings(file),
-    runInstallScript(chart, '--vcluster-name', name, ...options),
+    buildCopyValuesCommand(file),
+    buildInstallScriptCommand(formatReleaseUrlPath(chart), '--vcluster-name', name, ...options),
     buildSystemctlCommand('restart'),
   )
 
@@ -190,10 +208,10 @@ export const buildStandaloneUpgradeCommand = (
  */
 export function mergeStandaloneValuesFiles(
   file: ShellWord,
-  laterFiles: readonly string[],
+  overridingFiles: readonly string[],
 ): { readonly file: ShellWord; readonly steps: ReturnType<InstallerOperations['apply']> } {
-  if (laterFiles.length === 0) return { file, steps: [] }
-  const text = t`Standalone reads only one file. Merge ${[formatShellWord(file), ...laterFiles].join(', ')} into merged.yaml.`
+  if (overridingFiles.length === 0) return { file, steps: [] }
+  const text = t`Standalone reads only one file. Merge ${[formatShellWord(file), ...overridingFiles].join(', ')} into merged.yaml.`
   return { file: 'merged.yaml', steps: [{ text, commands: [] }] }
 }
 
@@ -206,7 +224,7 @@ export const standaloneOperations: InstallerOperations = {
       ...merged.steps,
       {
         text: t`Apply the changed values as root on each control-plane machine, one at a time.`,
-        commands: [copySettings(merged.file), buildSystemctlCommand('restart')],
+        commands: [buildCopyValuesCommand(merged.file), buildSystemctlCommand('restart')],
       },
     ]
   },
@@ -217,7 +235,7 @@ export const standaloneOperations: InstallerOperations = {
     },
     {
       text: t`Then reset each control-plane machine, as root. This deletes all data of ${name}.`,
-      commands: [runInstallScript(null, '--reset-only')],
+      commands: [buildInstallScriptCommand(latestReleaseUrlPath, '--reset-only')],
     },
   ],
 }

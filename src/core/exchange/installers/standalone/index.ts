@@ -11,11 +11,13 @@ import {
   buildStandaloneUpgradeCommand,
 } from './commands.ts'
 
-const install: HostlessInstaller = {
+const installCommands: HostlessInstaller = {
   deploymentMode: 'standalone',
   buildSteps: buildStandaloneInstallSteps,
-  buildUpgradeCommand: (name, chart, file, values) =>
-    buildStandaloneUpgradeCommand(name, chart, file, ...(usesFips(values) ? ['--fips'] : [])),
+  buildUpgradeCommand(clusterName, chart, valuesFileName, values) {
+    const scriptOptions = usesFips(values) ? ['--fips'] : []
+    return buildStandaloneUpgradeCommand(clusterName, chart, valuesFileName, ...scriptOptions)
+  },
   saveValuesOnServerCommand: saveStandaloneSettingsCommand,
 }
 
@@ -26,19 +28,16 @@ const install: HostlessInstaller = {
 export const standaloneTool: InstallerSupport = {
   names: { title: 'Standalone' },
   description: () => t`A script that runs vCluster directly on Linux machines, without a host cluster.`,
-  buildFiles: (input) =>
-    buildHostlessFiles(
-      install,
-      'standalone-install.sh',
-      input,
-      t`Run it as root on the machine, which keeps the values in ${standaloneSettingsFile}.`,
-    ),
-  folderInZip: null, // Not in the zip of all targets.
-  install,
+  buildFiles(input) {
+    const usageNote = t`Run it as root on the machine, which keeps the values in ${standaloneSettingsFile}.`
+    return buildHostlessFiles(installCommands, 'standalone-install.sh', input, usageNote)
+  },
+  folderInZip: null, // The zip with all download formats leaves Standalone out.
+  install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
+  adaptSecretsInstruction: null,
   licenceDelivery: 'provided', // The install script gets the licence itself.
   valuesSource: 'input', // The values can be pasted on standard input.
-  fleetSupport: null, // It installs only one virtual cluster at a time.
+  fleetSupport: null,
   operations: standaloneOperations,
 }

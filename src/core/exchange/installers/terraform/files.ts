@@ -35,7 +35,11 @@ export const explainFailedTerraformInstall = (importCommand: string): string =>
 export const warnOfSecretsInTerraformState = (): string =>
   t`The Terraform state contains the secret values in plain text. Since provider 2.10, plans may also print them, under metadata: keep both private.`
 
-function formatMainFile({ config, catalog }: DownloadInput, files: readonly TargetFile[]): string {
+/**
+ * Returns the text of `main.tf`. With `reset_values`, an upgrade never reuses the old values. `timeout`
+ * doubles the provider's default of 300 seconds.
+ */
+function formatMainFile({ config, catalog }: DownloadInput, valuesFiles: readonly TargetFile[]): string {
   const { name, namespace, isUpgrade } = config.release
   return `${terraformRequirements}
 
@@ -50,7 +54,7 @@ resource "helm_release" "vcluster" {
   timeout          = 600
 
   values = [
-${files.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
+${valuesFiles.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
   ]
 }
 `
@@ -62,24 +66,25 @@ ${files.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
  * `set` and in the provider's own configuration.
  */
 export function buildTerraformFiles(input: DownloadInput): DownloadResult {
-  const values = buildDownloadValues(input)
-  const text = formatMainFile(input, values.files)
+  const { files: valuesFiles, secretValues } = buildDownloadValues(input)
+  const mainFile: TargetFile = {
+    name: terraformFile,
+    text: formatMainFile(input, valuesFiles),
+    language: 'hcl',
+  }
   const { name, namespace, isUpgrade } = input.config.release
   const importCommand = formatInlineCommand(
     'terraform import',
     'helm_release.vcluster',
     `${namespace}/${name}`,
   )
-  return {
-    ok: true,
-    files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
-    notes: [
-      ...listInstallWarnings(input),
-      t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
-      isUpgrade
-        ? t`If Terraform does not manage the release yet, import it first: ${importCommand}`
-        : explainFailedTerraformInstall(importCommand),
-      ...(values.secretValues ? [warnOfSecretsInTerraformState()] : []),
-    ],
-  }
+  const notes = [
+    ...listInstallWarnings(input),
+    t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
+    isUpgrade
+      ? t`If Terraform does not manage the release yet, import it first: ${importCommand}`
+      : explainFailedTerraformInstall(importCommand),
+  ]
+  if (secretValues) notes.push(warnOfSecretsInTerraformState())
+  return { ok: true, files: [mainFile, ...valuesFiles], notes }
 }

@@ -10,6 +10,12 @@ const namedEscapes: Readonly<Record<string, string>> = {
   '\t': '\\t',
 }
 
+/** Matches a quote, a backslash or a control character. */
+const specialCharacterPattern = /["\\]|\p{Cc}/gu
+
+/** Matches the start of an expression, `${` or `%{`, with any repetitions of its sign, as in `$$${`. */
+const expressionStartPattern = /(\$+|%+)\{/g
+
 const escapeAsUnicode = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 
@@ -18,23 +24,31 @@ const escapeAsUnicode = (character: string): string =>
  * "Template Expressions").
  */
 export function quoteHcl(text: string): string {
-  const escaped = text
-    // Escapes quotes, backslashes and control characters.
-    .replaceAll(/["\\]|\p{Cc}/gu, (character) => namedEscapes[character] ?? escapeAsUnicode(character))
-    // `${` and `%{` start an expression, so they become `$${` and `%%{`. Further signs before them are
-    // written as code points, so that parsers cannot pair them differently: `$${` becomes `\u0024$${`.
-    .replaceAll(/(\$+|%+)\{/g, (_, signs: string) => {
-      const sign = signs.charAt(0)
-      return `${escapeAsUnicode(sign).repeat(signs.length - 1)}${sign}${sign}{`
-    })
-  return `"${escaped}"`
+  const escapedText = text
+    .replaceAll(specialCharacterPattern, (character) => namedEscapes[character] ?? escapeAsUnicode(character))
+    .replaceAll(expressionStartPattern, (_, signs: string) => escapeExpressionStart(signs))
+  return `"${escapedText}"`
 }
 
 /**
- * Returns an item of `values` that reads a file relative to `main.tf`. A file with secrets is marked
- * `sensitive`, so plans do not print it under `values`.
+ * Returns the escaped form of a brace and the signs before it. HCL escapes an expression by doubling the last
+ * sign. Earlier signs become code points, so that parsers cannot pair the signs differently.
+ *
+ * - One sign: `${` becomes `$${`.
+ * - Two signs: `%%{` becomes `\u0025%%{`.
  */
-export function formatTerraformValuesItem(name: string): string {
-  const file = `file("\${path.module}/${name}")`
-  return `    ${isPrivateFile(name) ? `sensitive(${file})` : file},`
+function escapeExpressionStart(signs: string): string {
+  const sign = signs.charAt(0)
+  const earlierSigns = escapeAsUnicode(sign).repeat(signs.length - 1)
+  return `${earlierSigns}${sign}${sign}{`
+}
+
+/**
+ * Returns a line of the `values` list, with its indentation and comma, that reads a file relative to
+ * `main.tf`. A file with secrets is marked `sensitive`, so plans do not print it under `values`.
+ */
+export function formatTerraformValuesItem(fileName: string): string {
+  const fileCall = `file("\${path.module}/${fileName}")`
+  const expression = isPrivateFile(fileName) ? `sensitive(${fileCall})` : fileCall
+  return `    ${expression},`
 }

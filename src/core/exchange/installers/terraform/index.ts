@@ -21,10 +21,10 @@ export const terraformTool: InstallerSupport = {
     ...defaultInstruction,
     note: `${defaultInstruction.note} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
   }),
-  licenceDelivery: 'secret',
+  licenceDelivery: 'secret', // The user puts the licence into a Kubernetes Secret.
   fleetSupport: {
     writeNamedFleet: writeTerraformFleet,
-    writePullRequestFleet: null,
+    writePullRequestFleet: null, // Terraform gets no files for one virtual cluster per pull request.
     // All virtual clusters of a fleet are in the same Terraform file.
     getClusterInstallerFields: () => ({ fileName: `${fleetFolder}/${terraformFile}` }),
     failsIfReleaseExists: true,

@@ -13,39 +13,42 @@ import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
  * Terraform merges this file into `main.tf` because of its name
  * (developer.hashicorp.com/terraform/language/files/override).
  */
-const overrideFile = 'first_member_override.tf'
+const overrideFileName = 'first_member_override.tf'
 
 /** Returns the HCL object that sets 1 replica, such as `{ "controlPlane" = { … { "replicas" = 1 } } }`. */
 const formatOneReplicaValues = (chart: InstalledChart): string =>
   getChartReplicasPath(chart).reduceRight((inner, key) => `{ ${quoteHcl(key)} = ${inner} }`, '1')
 
-/** The shell commands that write the override file and remove it again. */
-export const terraformOverride = {
-  write: (
-    valuesFiles: readonly string[],
-    chart: InstalledChart,
-  ): string => `${formatCommandText('cat', redirectToFile(overrideFile))} <<'EOF'
+function formatWriteOverrideCommand(valuesFileNames: readonly string[], chart: InstalledChart): string {
+  const catCommand = formatCommandText('cat', redirectToFile(overrideFileName))
+  return `${catCommand} <<'EOF'
 resource "helm_release" "vcluster" {
   values = [
-${valuesFiles.map(formatTerraformValuesItem).join('\n')}
+${valuesFileNames.map(formatTerraformValuesItem).join('\n')}
     yamlencode(${formatOneReplicaValues(chart)}),
   ]
 }
-EOF`,
-  remove: (): string => formatCommandText('rm', overrideFile),
+EOF`
 }
 
-const initAndApply = (): readonly string[] => [
+function formatRemoveOverrideCommand(): string {
+  return formatCommandText('rm', overrideFileName)
+}
+
+/** Returns the shell commands that write the override file and remove it again. Tests run them one by one. */
+export const terraformOverride = { write: formatWriteOverrideCommand, remove: formatRemoveOverrideCommand }
+
+const listInitAndApplyCommands = (): readonly string[] => [
   formatCommandText('terraform init'),
   formatCommandText('terraform apply'),
 ]
 
 export const terraformInstall: InstallCommands = {
-  install: initAndApply,
+  install: listInitAndApplyCommands,
   installFirstEtcdMember: ({ files, chart }) => [
-    terraformOverride.write(files.filter(isValuesFile), chart),
-    ...initAndApply(),
-    terraformOverride.remove(),
+    formatWriteOverrideCommand(files.filter(isValuesFile), chart),
+    ...listInitAndApplyCommands(),
+    formatRemoveOverrideCommand(),
   ],
   listDefaultFileNames: () => [terraformFile, 'values.yaml'],
   describeExpectedResult: () => t`Terraform shows a plan, asks for confirmation and waits for the pods.`,

@@ -17,15 +17,26 @@ import { terraformFile } from './files.ts'
  */
 function buildApplyCommand({ fileName = '', variableFile }: InstallerDetails): PrintedCommand {
   const options = variableFile === undefined ? [] : [['-var-file', markAsReadFile(variableFile)] as const]
-  const { text, programCalls } = buildShellCommand('terraform apply', ...options)
+  const command = buildShellCommand('terraform apply', ...options)
   const folder = getFolderPath(fileName)
-  // `-chdir` must come between `terraform` and `apply`.
-  const addFolder = (code: string): string =>
-    folder === '' ? code : code.replace(' ', () => ` -chdir=${shellQuote(folder)} `)
+  // A command has the text to print, and a record of each program that it calls. Both need the option.
   return {
-    text: addFolder(text),
-    programCalls: programCalls.map((call) => ({ ...call, text: addFolder(call.text) })),
+    text: insertChdirOption(command.text, folder),
+    programCalls: command.programCalls.map((call) => ({
+      ...call,
+      text: insertChdirOption(call.text, folder),
+    })),
   }
+}
+
+/**
+ * Turns `terraform apply` into `terraform -chdir=FOLDER apply`: the option must come before the subcommand.
+ */
+function insertChdirOption(commandText: string, folder: string): string {
+  const isCurrentFolder = folder === ''
+  if (isCurrentFolder) return commandText
+  // The replacement is a function, so that a `$` in the folder has no special meaning.
+  return commandText.replace(' ', () => ` -chdir=${shellQuote(folder)} `)
 }
 
 export const terraformOperations: InstallerOperations = {
@@ -46,8 +57,8 @@ export const terraformOperations: InstallerOperations = {
     }),
   },
   apply({ installer }) {
-    // Unless we know all inputs of the user's Terraform run, such as its variables, we give no command.
     const note = t`Read Terraform's plan, and confirm it only if it changes this release in place and destroys nothing.`
+    // Unless we know all inputs of the user's Terraform run, such as its variables, we give no command.
     if (!installer.areInputsKnown) return [buildDeployItYourselfStep(note)]
     return [{ text: t`Apply the changed configuration.`, commands: [buildApplyCommand(installer)], note }]
   },

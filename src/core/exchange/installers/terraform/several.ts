@@ -9,7 +9,13 @@ import {
   listFleetSecretFiles,
   fleetHasSeveralEtcdMembers,
 } from '../fleet/cluster-files.ts'
-import { createFleetFile, fleetFolder, type FleetInput, type FleetWriter } from '../fleet/writer.ts'
+import {
+  createFleetFile,
+  fleetFolder,
+  type FleetInput,
+  type FleetStep,
+  type FleetWriter,
+} from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
 import {
@@ -22,17 +28,27 @@ import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
 // Writes the Terraform files for a fleet: several virtual clusters that share one values file, and have one
 // small file each.
 
-/**
- * The file of one virtual cluster. Terraform replaces `${each.key}` with its name. Its first line is a
- * comment with the chart version.
- */
-const memberFile = 'clusters/${each.key}.yaml'
+/** The HCL expression that Terraform replaces with the name of each virtual cluster. */
+const clusterNameExpression = '${each.key}'
+
+/** The values file of one virtual cluster. Its first line is a comment with the chart version. */
+const clusterFileName = `clusters/${clusterNameExpression}.yaml`
+
+/** The HCL expression that reads the chart version from the comment in the file of a virtual cluster. */
+const chartVersionExpression = `regex("${chartVersionCommentPrefix}(\\\\S+)", file("\${path.module}/${clusterFileName}"))[0]`
 
 /**
- * `prevent_destroy` also protects a release whose file was deleted, as long as the resource block remains
- * (Terraform manual, "lifecycle"). `file-loops.ts` parses this `for_each`, so keep both in step.
+ * Returns the text of `main.tf`. `prevent_destroy` also protects a release whose file was deleted, as long as
+ * the resource block remains (Terraform manual, "lifecycle"). `file-loops.ts` parses this `for_each`, so keep
+ * both in step.
  */
-const formatMainFile = (input: FleetInput): string => `${terraformRequirements}
+function formatMainFile(input: FleetInput): string {
+  const valuesFileNames = [
+    'values.yaml',
+    ...listFleetSecretFiles(input, clusterNameExpression),
+    clusterFileName,
+  ]
+  return `${terraformRequirements}
 
 resource "helm_release" "vcluster" {
   for_each = toset([for name in fileset("\${path.module}/clusters", "*.yaml") : trimsuffix(name, ".yaml")])
@@ -40,14 +56,14 @@ resource "helm_release" "vcluster" {
   name             = each.key
   repository       = ${quoteHcl(findOfflineChartFolder(input.config) ?? chartSource.repository)}
   chart            = ${quoteHcl(chartSource.chart)}
-  version          = regex("${chartVersionCommentPrefix}(\\\\S+)", file("\${path.module}/${memberFile}"))[0]
-  namespace        = "${toFleetNamespace('${each.key}')}"
+  version          = ${chartVersionExpression}
+  namespace        = "${toFleetNamespace(clusterNameExpression)}"
   create_namespace = true
   reset_values     = true
   timeout          = 600
 
   values = [
-${['values.yaml', ...listFleetSecretFiles(input, '${each.key}'), memberFile].map(formatTerraformValuesItem).join('\n')}
+${valuesFileNames.map(formatTerraformValuesItem).join('\n')}
   ]
 
   # Deleting a file must not uninstall its virtual cluster.
@@ -56,6 +72,7 @@ ${['values.yaml', ...listFleetSecretFiles(input, '${each.key}'), memberFile].map
   }
 }
 `
+}
 
 /**
  * Keeps the Terraform state out of Git: it has the secret values in plain text, and is in the folder that the
@@ -63,34 +80,48 @@ ${['values.yaml', ...listFleetSecretFiles(input, '${each.key}'), memberFile].map
  */
 const ignoreFile = createFleetFile('.gitignore', '.terraform/\n*.tfstate*\n', 'text')
 
+const terraformInFleetFolder = `terraform -chdir=${fleetFolder}`
+
 export const writeTerraformFleet: FleetWriter = (input) => {
-  const terraform = `terraform -chdir=${fleetFolder}`
-  const [address, namespace] = ['helm_release.vcluster["NAME"]', toFleetNamespace('NAME')]
-  const removeFromState = formatInlineCommand(`${terraform} state rm`, address)
-  const uninstall = formatInlineCommand('helm uninstall', 'NAME', ['--namespace', namespace])
+  const files = [createFleetFile('main.tf', formatMainFile(input), 'hcl'), ...buildFleetValuesFiles(input)]
+  if (hasSecretValues(input)) files.push(ignoreFile)
+  return { files, steps: [buildApplyStep(input)], notes: listNotes(input) }
+}
+
+function hasSecretValues(input: FleetInput): boolean {
+  return input.getSecretValues !== null
+}
+
+function buildApplyStep(input: FleetInput): FleetStep {
   return {
-    files: [
-      createFleetFile('main.tf', formatMainFile(input), 'hcl'),
-      ...buildFleetValuesFiles(input),
-      ...(input.getSecretValues ? [ignoreFile] : []),
-    ],
-    steps: [
-      {
-        id: 'install',
-        title: t`Apply the Terraform configuration`,
-        note: fleetHasSeveralEtcdMembers(input)
-          ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
-          : explainAddingToFleet(input),
-        commands: [formatCommandText(`${terraform} init`), formatCommandText(`${terraform} apply`)],
-      },
-    ],
-    notes: [
-      t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
-      ...(input.getSecretValues ? [warnOfSecretsInTerraformState()] : []),
-      t`To upgrade one virtual cluster, change the version in the first line of its file.`,
-      t`After you delete a file, Terraform rejects the plan until you remove the release from its state: ${removeFromState}`,
-      t`That virtual cluster keeps running until you uninstall it: ${uninstall}`,
-      explainFailedTerraformInstall(formatInlineCommand(`${terraform} import`, address, `${namespace}/NAME`)),
+    id: 'install',
+    title: t`Apply the Terraform configuration`,
+    note: fleetHasSeveralEtcdMembers(input)
+      ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
+      : explainAddingToFleet(input),
+    commands: [
+      formatCommandText(`${terraformInFleetFolder} init`),
+      formatCommandText(`${terraformInFleetFolder} apply`),
     ],
   }
+}
+
+function listNotes(input: FleetInput): readonly string[] {
+  const resourceAddress = 'helm_release.vcluster["NAME"]'
+  const namespace = toFleetNamespace('NAME')
+  const removeFromStateCommand = formatInlineCommand(`${terraformInFleetFolder} state rm`, resourceAddress)
+  const uninstallCommand = formatInlineCommand('helm uninstall', 'NAME', ['--namespace', namespace])
+  const importCommand = formatInlineCommand(
+    `${terraformInFleetFolder} import`,
+    resourceAddress,
+    `${namespace}/NAME`,
+  )
+  return [
+    t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
+    ...(hasSecretValues(input) ? [warnOfSecretsInTerraformState()] : []),
+    t`To upgrade one virtual cluster, change the version in the first line of its file.`,
+    t`After you delete a file, Terraform rejects the plan until you remove the release from its state: ${removeFromStateCommand}`,
+    t`That virtual cluster keeps running until you uninstall it: ${uninstallCommand}`,
+    explainFailedTerraformInstall(importCommand),
+  ]
 }

@@ -18,77 +18,81 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
 // several.
 
 /**
- * A values file with one empty section, for an upgrade to the chart defaults: the CLI cannot pass
- * `--reset-values` to Helm.
+ * The values file for an upgrade back to the chart defaults. Helm keeps the old values if an upgrade has
+ * none, and the CLI cannot pass `--reset-values`. So the file has one empty section, which counts as a value
+ * but sets nothing.
  */
-const emptySectionFile: TargetFile = {
+const resetValuesFile: TargetFile = {
   name: 'values.yaml',
   text: dumpYaml(ensureNonEmptyValues({})),
   language: 'yaml',
 }
 
-const install: InstallCommands = {
+const installCommands: InstallCommands = {
   ...createValuesFileInstallCommands(
-    ({ config, chart }, values) =>
-      buildVclusterCreateCommand(config.release, chart, values, [noConnectOption]).text,
+    ({ config, chart }, valuesOptions) =>
+      buildVclusterCreateCommand(config.release, chart, valuesOptions, [noConnectOption]).text,
   ),
   describeExpectedResult: () => t`The CLI installs the chart and does not wait for the pods.`,
-  // The CLI rejects a name only if a virtual cluster has it, and would take over any other release. The usual
-  // namespace contains no other release (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1,
-  // `isVClusterDeployed`).
-  takesOverExistingRelease: ({ name, namespace }) => namespace !== `vcluster-${name}`,
+  // The CLI refuses a name that another virtual cluster has, but overwrites any other Helm release with that
+  // name (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`). We expect such a release
+  // only outside the namespace that is dedicated to the virtual cluster.
+  takesOverExistingRelease({ name, namespace }) {
+    const dedicatedNamespace = `vcluster-${name}`
+    return namespace !== dedicatedNamespace
+  },
 }
 
 /** The commands for the script or workflow of a fleet. */
-const scriptCommands: InstallerScriptCommands = {
+const fleetScriptCommands: InstallerScriptCommands = {
   // With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster
   // pkg/cli/create_helm.go).
-  formatInstallOrUpgrade: ({ name, namespace, version }, _, files) =>
+  formatInstallOrUpgrade: ({ name, namespace, version }, _fleetInput, valuesFileOptions) =>
     formatCommandText(
       'vcluster create',
       name,
       ['--namespace', namespace],
       ['--chart-version', version],
-      ...files,
+      ...valuesFileOptions,
       ['--upgrade'],
       noConnectOption,
       helmDriverOption,
     ),
-  formatUninstall: (name, namespace) =>
-    formatCommandText('vcluster delete', name, namespace, ['--ignore-not-found'], helmDriverOption),
+  formatUninstall: (name, namespaceOption) =>
+    formatCommandText('vcluster delete', name, namespaceOption, ['--ignore-not-found'], helmDriverOption),
   isPreinstalledOnGitHubRunners: false,
 }
 
-const formatVersionNote = (minor: string): string =>
-  t`Use CLI version ${minor}, because the CLI checks the values against the settings of its own version.`
+const formatVersionNote = (chartMinor: string): string =>
+  t`Use CLI version ${chartMinor}, because the CLI checks the values against the settings of its own version.`
 
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
 export const cliTool: InstallerSupport = {
   names: { title: 'vCluster CLI', isCommand: true, validatesValues: true },
   description: () => t`One command of the vCluster CLI, with the values file.`,
-  folderInZip: '', // The top level of the zip of all targets.
-  install,
+  folderInZip: '', // The files are at the top level of the zip with all download formats.
+  install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
-  licenceDelivery: 'login-or-secret',
+  adaptSecretsInstruction: null,
+  licenceDelivery: 'login-or-secret', // The licence comes from a login to vCluster Platform, or from a Secret.
   valuesSource: 'file',
   fleetSupport: {
     writeNamedFleet(input) {
-      const minorVersion = input.chartVersion.split('.', 2).join('.')
-      return writeFleetScript(scriptCommands, input, [formatVersionNote(minorVersion)])
+      const chartMinor = input.chartVersion.split('.', 2).join('.')
+      return writeFleetScript(fleetScriptCommands, input, [formatVersionNote(chartMinor)])
     },
-    writePullRequestFleet: createPullRequestWorkflowWriter(scriptCommands),
+    writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
     getClusterInstallerFields: listFleetMemberFiles,
   },
   operations: cliOperations,
   buildFiles(input) {
     const { config, catalog } = input
-    const [script, ...values] = buildInstallScriptFiles(install, 'vcluster-create.sh', input)
-    // An upgrade without any values goes back to the chart defaults.
-    const isReset = config.release.isUpgrade && Object.keys(buildDownloadValues(input).allValues).length === 0
+    const [scriptFile, ...valuesFiles] = buildInstallScriptFiles(installCommands, 'vcluster-create.sh', input)
+    const isResetToDefaults =
+      config.release.isUpgrade && Object.keys(buildDownloadValues(input).allValues).length === 0
     return {
       ok: true,
-      files: [script, ...(isReset ? [emptySectionFile] : values)],
+      files: isResetToDefaults ? [scriptFile, resetValuesFile] : [scriptFile, ...valuesFiles],
       notes: [
         ...listInstallWarnings(input),
         formatVersionNote(catalog.minor),

@@ -20,9 +20,9 @@ import { type InstallerOperations, createValuesFileOperations } from '../shared/
 export const buildVclusterCliCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly ShellWord[]
+  ...valuesFileNames: readonly ShellWord[]
 ): PrintedCommand =>
-  buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...files), [noConnectOption])
+  buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...valuesFileNames), [noConnectOption])
 
 export const cliOperations: InstallerOperations = {
   ...createValuesFileOperations(buildVclusterCliCommand),
