@@ -76,7 +76,10 @@ function buildDownloadIfRendered(
   return buildDownload(input, manifests)
 }
 
-function buildSingleFileDownload(input: DownloadInput, manifests: readonly RenderedManifest[]): DownloadResult {
+function buildSingleFileDownload(
+  input: DownloadInput,
+  manifests: readonly RenderedManifest[],
+): DownloadResult {
   const fileName = toYamlFileName(input.config.release)
   const text = manifests.map((manifest) => `---\n${formatManifest(manifest)}`).join('')
   return {
@@ -86,7 +89,10 @@ function buildSingleFileDownload(input: DownloadInput, manifests: readonly Rende
   }
 }
 
-function buildFilePerObjectDownload(input: DownloadInput, manifests: readonly RenderedManifest[]): DownloadResult {
+function buildFilePerObjectDownload(
+  input: DownloadInput,
+  manifests: readonly RenderedManifest[],
+): DownloadResult {
   return {
     ok: true,
     files: buildObjectFiles(manifests),
@@ -97,7 +103,10 @@ function buildFilePerObjectDownload(input: DownloadInput, manifests: readonly Re
   }
 }
 
-function buildKustomizeDownload(input: DownloadInput, manifests: readonly RenderedManifest[]): DownloadResult {
+function buildKustomizeDownload(
+  input: DownloadInput,
+  manifests: readonly RenderedManifest[],
+): DownloadResult {
   const { release } = input.config
   const objects = manifests.map(({ object }) => object)
   const { kindsWithoutNamespace, hasOtherNamespaces } = inspectNamespaces(objects, release.namespace)
@@ -149,7 +158,10 @@ function listKubectlApplyNotes(
 }
 
 /** Lists what the user must consider if objects are applied without Helm. */
-function listNotesWithoutHelm(input: DownloadInput, manifests: readonly RenderedManifest[]): readonly string[] {
+function listNotesWithoutHelm(
+  input: DownloadInput,
+  manifests: readonly RenderedManifest[],
+): readonly string[] {
   const { kubeVersion } = input.config.cluster
   const notes = [
     ...listInstallWarnings(input),
