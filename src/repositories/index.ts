@@ -11,7 +11,6 @@ export {
   type ClusterDifference,
   compareRepositories,
   type RepositoryDifference,
-  type UnknownReason,
 } from './upgrades/compare-repositories.ts'
 export type { RepositoryVersion } from './upgrades/repository-state.ts'
 export {
@@ -85,3 +84,4 @@ export {
   isHarmful,
   listInstallerFieldEffects,
 } from './fields/installer-report.ts'
+export type { UnknownReason } from './upgrades/compare-cluster.ts'

@@ -11,25 +11,27 @@ import type { Config } from '../../core/config.ts'
 // Checks the fields of a release's installer, such as a Flux HelmRelease, for the virtual cluster that is
 // being edited in the form.
 
-/** Returns the same list for the same text, because evaluations are cached by the identity of the list. */
-const listPastedFile = memoizeRecent((name: string, text: string): readonly NamedFile[] => [{ name, text }])
+/**
+ * Wraps a text in a list of one file. The same text gives the same list, because evaluations are cached by
+ * the identity of the list.
+ */
+const toCachedFileList = memoizeRecent((name: string, text: string): readonly NamedFile[] => [{ name, text }])
 
 /**
- * Reports how the installer's fields affect a change in the form, which edits only values and version.
- * Returns null if neither the opened files nor the pasted text have the running virtual cluster.
+ * Reports how the installer's fields affect a change in the form. Returns null if neither the opened files
+ * nor the imported text have the running virtual cluster.
  */
 export async function checkRunningInstaller(
   openedFiles: readonly NamedFile[],
   config: Config,
   { runningRelease, newRelease }: Pick<ChangeAnalysis, 'runningRelease' | 'newRelease'>,
 ): Promise<InstallerReport | null> {
-  // `previous` is the running release, and its `file` the text that the user has imported.
-  const text = config.cluster.previous?.file
-  const pastedFileLists =
-    text === undefined ? [] : [listPastedFile(getUsualFileName(resolveInstaller(config).tool), text)]
-  for (const files of [openedFiles, ...pastedFileLists]) {
+  const importedFiles = wrapImportedText(config)
+  for (const files of [openedFiles, importedFiles]) {
+    if (!files) continue
     const cluster = await findConfiguredCluster(files, config)
     if (!cluster) continue
+    // The form edits only the values and the version, so both sides have the same installer.
     const definition = findDefinition(cluster, files)
     return compareInstallers(
       { definition, version: runningRelease.catalog.chartVersion, values: runningRelease.overrides },
@@ -37,4 +39,15 @@ export async function checkRunningInstaller(
     )
   }
   return null
+}
+
+/**
+ * Returns the text from which the user imported the running release as a list of one file, or null if there
+ * is no such text.
+ */
+function wrapImportedText(config: Config): readonly NamedFile[] | null {
+  const importedText = config.cluster.previous?.file
+  if (importedText === undefined) return null
+  const fileName = getUsualFileName(resolveInstaller(config).tool)
+  return toCachedFileList(fileName, importedText)
 }

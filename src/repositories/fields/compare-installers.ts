@@ -1,68 +1,53 @@
 import { t } from '../../i18n/index.ts'
-import { groupItems } from '../../core/text/values/group-by.ts'
 import { compareOwners } from './compare-owners.ts'
-import { evaluateFlux, isChartRenamed } from './evaluate-flux.ts'
+import { evaluateFlux } from './evaluate-flux.ts'
+import { type InstallerFieldPair, pairInstallerFields } from './field-pairs.ts'
 import type { InstallerComparison, ReleaseVersion } from './installer-comparison.ts'
+import type { InstallerDefinition, InstallerField } from './installer-object.ts'
 import {
-  type InstallerDefinition,
-  type InstallerField,
-  listInstallerFields,
-  serialiseValue,
-} from './installer-object.ts'
-import {
-  createEffectVerdict,
   emptyInstallerReport,
   type InstallerChange,
   type InstallerReport,
   isHarmful,
   createUnknownVerdict,
   locateField,
-  createHarmlessVerdict,
   formatInstallerObjectName,
   formatValueUnlessSecret,
   type UncheckedField,
-  type Verdict,
 } from './installer-report.ts'
+import { judgeFieldChange } from './judge-field-change.ts'
 
-// Compares the "installer" of a release before and after a change: the Flux, Argo CD, Terraform or Helmfile
-// objects that install it. Each of their fields has a role, which decides what a change of it means: `host`
-// selects the host cluster, `origin` leads to the files and the chart, `version` is the chart version, and
-// `unchecked` is a field that we do not understand.
+// Compares the installer of a release before and after a change: the Flux, Argo CD, Terraform or Helmfile
+// objects that install it. The `definition` of each side holds these objects.
+
+/** The order of changes in a report, the worst first. */
+const changeRanks = { harmful: 0, unknown: 1, otherEffect: 2, harmless: 3 }
 
 /**
  * Compares everything about a release apart from its identity, version and values. If only one side has an
  * installer, it is assumed for both.
+ * @param predictOwnerLoss predicts what happens to the release if a Flux Kustomization no longer applies it
  */
 export function compareInstallers(
   before: ReleaseVersion,
   after: ReleaseVersion,
-  findRemoval?: InstallerComparison['findRemoval'],
+  predictOwnerLoss?: InstallerComparison['findRemoval'],
 ): InstallerReport {
-  const oldDefinition = before.definition ?? after.definition
-  const newDefinition = after.definition ?? before.definition
-  if (!oldDefinition || !newDefinition) return emptyInstallerReport
-  const comparison = {
-    before: { ...before, definition: oldDefinition },
-    after: { ...after, definition: newDefinition },
-    findRemoval,
+  const oldInstaller = before.definition ?? after.definition
+  const newInstaller = after.definition ?? before.definition
+  if (!oldInstaller || !newInstaller) return emptyInstallerReport
+
+  const fieldPairs = pairInstallerFields(oldInstaller, newInstaller)
+  const uncheckedFields = listUnchangedUncheckedFields(fieldPairs, newInstaller)
+  if (oldInstaller.tool !== newInstaller.tool) {
+    return { changes: [reportToolReplacedOrRemoved(oldInstaller, newInstaller)], uncheckedFields }
   }
-  const pairs = pairFields(oldDefinition, newDefinition)
-  const notChecked = pairs.flatMap((pair) => listUnchecked(pair, newDefinition))
-  if (oldDefinition.tool !== newDefinition.tool)
-    return { changes: [describeOtherTool(oldDefinition, newDefinition)], uncheckedFields: notChecked }
-  const specificChanges = [
-    ...compareOwners(comparison),
-    ...(newDefinition.tool === 'Flux' ? evaluateFlux(comparison) : []),
-  ]
-  const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>
-    specificChanges.some((change) => change.field === field && change.object === object)
-  const otherChanges = pairs
-    .flatMap((pair) => compareField(pair, comparison))
-    .filter((change) => !isAlreadyReported(change))
-  return {
-    changes: [...specificChanges, ...otherChanges].toSorted((a, b) => rankChange(a) - rankChange(b)),
-    uncheckedFields: notChecked,
+  const comparison: InstallerComparison = {
+    before: { ...before, definition: oldInstaller },
+    after: { ...after, definition: newInstaller },
+    findRemoval: predictOwnerLoss,
   }
+  return { changes: listChanges(fieldPairs, comparison), uncheckedFields }
 }
 
 /**
@@ -72,145 +57,95 @@ export function compareInstallers(
 export function compareInstallersInRepository(
   before: ReleaseVersion,
   after: ReleaseVersion,
-  findRemoval: InstallerComparison['findRemoval'],
+  predictOwnerLoss: InstallerComparison['findRemoval'],
 ): InstallerReport {
-  if (!before.definition || after.definition) return compareInstallers(before, after, findRemoval)
-  return { changes: [describeOtherTool(before.definition, null)], uncheckedFields: [] }
-}
-
-/** Gives the sort order, worst first. */
-function rankChange(change: InstallerChange): number {
-  if (isHarmful(change)) return 0
-  if (change.isUnknown) return 1
-  return change.effect ? 2 : 3
-}
-
-/** A field in both versions. A side has several occurrences if the field is in several items of a list. */
-interface FieldPair {
-  /** The first occurrence in the new version, or else in the old one. */
-  readonly field: InstallerField
-  readonly before: readonly InstallerField[]
-  readonly after: readonly InstallerField[]
-  readonly isChanged: boolean
-}
-
-const groupFields = (definition: InstallerDefinition) =>
-  groupItems(
-    listInstallerFields(definition),
-    ({ object, dottedPath }) => `${object.pairingKey}\n${dottedPath}`,
-  )
-
-function pairFields(
-  oldDefinition: InstallerDefinition,
-  newDefinition: InstallerDefinition,
-): readonly FieldPair[] {
-  const [oldFields, newFields] = [groupFields(oldDefinition), groupFields(newDefinition)]
-  return [...new Set([...newFields.keys(), ...oldFields.keys()])].flatMap((key) => {
-    const [before = [], after = []] = [oldFields.get(key), newFields.get(key)]
-    const field = after[0] ?? before[0]
-    return field
-      ? [{ field, before, after, isChanged: serialiseFields(before) !== serialiseFields(after) }]
-      : []
-  })
-}
-
-/** The name of a chart's archive contains its version, which is compared elsewhere. */
-const archiveVersionPattern = /-v?\d[\w.+-]*\.tgz"$/
-
-const serialiseFields = (fields: readonly InstallerField[]): string =>
-  [...new Set(fields.map(({ value }) => serialiseValue(value).replace(archiveVersionPattern, '"')))]
-    .toSorted()
-    .join()
-
-function listUnchecked(
-  { field, isChanged }: FieldPair,
-  definition: InstallerDefinition,
-): readonly UncheckedField[] {
-  if (isChanged || field.role !== 'unchecked') return []
-  const explanation = t`It can change how ${definition.tool} applies this.`
-  return [{ ...locateField(field, definition), value: formatValueUnlessSecret(field), explanation }]
-}
-
-function compareField(pair: FieldPair, comparison: InstallerComparison): readonly InstallerChange[] {
-  const verdict = pair.isChanged ? judgeField(pair, comparison) : null
-  if (!verdict) return []
-  const [[oldField], [newField]] = [pair.before, pair.after]
-  const { definition } = newField ? comparison.after : comparison.before
-  // `formatValueUnlessSecret` gives null for a value that might be secret.
-  const before = oldField ? (formatValueUnlessSecret(oldField) ?? t`set`) : t`not set`
-  const after = newField ? (formatValueUnlessSecret(newField) ?? t`set`) : t`not set`
-  return [
-    {
-      ...locateField(pair.field, definition),
-      ...verdict,
-      before,
-      after: after === before ? t`changed` : after,
-    },
-  ]
-}
-
-/** Decides what the change of a field means. Returns null if it needs no mention. */
-function judgeField(pair: FieldPair, { before, after }: InstallerComparison): Verdict | null {
-  const { object, dottedPath } = pair.field
-  const { tool } = after.definition
-  const roles = new Set([...pair.before, ...pair.after].map(({ role }) => role))
-  if (roles.has('unchecked'))
-    return createUnknownVerdict(t`This field is not checked, so the effect is unknown.`)
-  const definitions = [before.definition, after.definition]
-  // If both versions have the object that this field refers to, that object is compared instead.
-  const isFollowed = ({ objects }: InstallerDefinition): boolean =>
-    objects.some(
-      ({ referringField }) =>
-        referringField?.key === object.pairingKey && referringField.field === dottedPath,
-    )
-  if (definitions.every(isFollowed)) return null
-  // An object that only one version has cannot be compared. `compareOwners` reports those that matter.
-  const isInBoth = definitions.every(({ objects }) =>
-    objects.some(({ pairingKey }) => pairingKey === object.pairingKey),
-  )
-  if (roles.has('host'))
-    return isInBoth
-      ? createEffectVerdict('host-changed')
-      : createUnknownVerdict(t`This may select another host cluster.`)
-  if (!isInBoth) return null
-  if (roles.has('origin')) return judgeOrigin(pair, tool)
-  if (roles.has('version')) {
-    const hasVersion =
-      (after.version ?? '*') !== '*' ||
-      listInstallerFields(after.definition).some(({ role }) => role === 'version')
-    return hasVersion ? null : createUnknownVerdict(t`Without a version, ${tool} may install any later one.`)
+  if (before.definition && !after.definition) {
+    return { changes: [reportToolReplacedOrRemoved(before.definition, null)], uncheckedFields: [] }
   }
-  // `installed: true` is harmless and not listed, so the field only appears when it is false.
-  if (tool === 'Helmfile' && dottedPath === 'installed')
-    return pair.after.length > 0
-      ? createEffectVerdict('release-uninstalled')
-      : createHarmlessVerdict(t`Helmfile installs the release.`)
-  return createHarmlessVerdict(t`This decides how ${tool} handles later upgrades or a removal.`)
+  return compareInstallers(before, after, predictOwnerLoss)
 }
 
-function judgeOrigin({ before, after }: FieldPair, tool: InstallerDefinition['tool']): Verdict | null {
-  const [oldName, newName] = [before, after].map(([first]) =>
-    first?.value.kind === 'scalar' ? String(first.value.value) : '',
-  )
-  // This is part of the upgrade to 0.20. Only Flux treats it differently, which `evaluateFlux` reports.
-  if (isChartRenamed(oldName ?? '', newName ?? '')) return null
-  return createUnknownVerdict(
-    t`This can change what ${tool} installs, or where. That is not checked, so the effect is unknown.`,
-  )
+/**
+ * Lists the fields that we do not understand and that stay the same. If such a field changes, it is reported
+ * as a change instead.
+ */
+function listUnchangedUncheckedFields(
+  fieldPairs: readonly InstallerFieldPair[],
+  installer: InstallerDefinition,
+): readonly UncheckedField[] {
+  return fieldPairs
+    .filter(({ field, isChanged }) => !isChanged && field.role === 'unchecked')
+    .map(({ field }) => ({
+      ...locateField(field, installer),
+      value: formatValueUnlessSecret(field),
+      explanation: t`It can change how ${installer.tool} applies this.`,
+    }))
 }
 
-function describeOtherTool(
-  oldDefinition: InstallerDefinition,
-  newDefinition: InstallerDefinition | null,
-): InstallerChange {
-  const [object] = (newDefinition ?? oldDefinition).objects
+/**
+ * Lists the changes, the worst first. A field that a special check reports is not reported again as an
+ * ordinary change.
+ */
+function listChanges(
+  fieldPairs: readonly InstallerFieldPair[],
+  comparison: InstallerComparison,
+): readonly InstallerChange[] {
+  const specialChanges = [...compareOwners(comparison)]
+  if (comparison.after.definition.tool === 'Flux') specialChanges.push(...evaluateFlux(comparison))
+  const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>
+    specialChanges.some((change) => change.field === field && change.object === object)
+
+  const changes = [...specialChanges]
+  for (const pair of fieldPairs) {
+    const change = pair.isChanged ? reportChangedField(pair, comparison) : null
+    if (change && !isAlreadyReported(change)) changes.push(change)
+  }
+  return changes.toSorted((a, b) => rankChange(a) - rankChange(b))
+}
+
+function rankChange(change: InstallerChange): number {
+  if (isHarmful(change)) return changeRanks.harmful
+  if (change.isUnknown) return changeRanks.unknown
+  return change.effect ? changeRanks.otherEffect : changeRanks.harmless
+}
+
+/** Returns null if the change needs no mention. */
+function reportChangedField(
+  pair: InstallerFieldPair,
+  comparison: InstallerComparison,
+): InstallerChange | null {
+  const verdict = judgeFieldChange(pair, comparison)
+  if (!verdict) return null
+  const isRemoved = pair.newOccurrences.length === 0
+  const sideWithField = isRemoved ? comparison.before : comparison.after
+  const oldText = formatFirstValue(pair.oldOccurrences)
+  const newText = formatFirstValue(pair.newOccurrences)
   return {
-    ...locateField(
-      { object, path: ['kind'], isOptionOrFinalizer: false, location: object.content.location },
-      newDefinition ?? oldDefinition,
-    ),
-    ...createUnknownVerdict(t`${oldDefinition.tool} no longer installs the release, and may uninstall it.`),
-    before: formatInstallerObjectName(oldDefinition.objects[0]),
-    after: newDefinition ? formatInstallerObjectName(object) : t`not set`,
+    ...locateField(pair.field, sideWithField.definition),
+    ...verdict,
+    before: oldText,
+    after: newText === oldText ? t`changed` : newText,
+  }
+}
+
+/** A value that might be secret is only shown as "set". */
+function formatFirstValue([firstOccurrence]: readonly InstallerField[]): string {
+  if (!firstOccurrence) return t`not set`
+  return formatValueUnlessSecret(firstOccurrence) ?? t`set`
+}
+
+/** Reports that the old tool no longer installs the release. `newInstaller` is null if no other tool does. */
+function reportToolReplacedOrRemoved(
+  oldInstaller: InstallerDefinition,
+  newInstaller: InstallerDefinition | null,
+): InstallerChange {
+  const shownInstaller = newInstaller ?? oldInstaller
+  const [object] = shownInstaller.objects
+  const kindField = { object, path: ['kind'], isOptionOrFinalizer: false, location: object.content.location }
+  return {
+    ...locateField(kindField, shownInstaller),
+    ...createUnknownVerdict(t`${oldInstaller.tool} no longer installs the release, and may uninstall it.`),
+    before: formatInstallerObjectName(oldInstaller.objects[0]),
+    after: newInstaller ? formatInstallerObjectName(object) : t`not set`,
   }
 }

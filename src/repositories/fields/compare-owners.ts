@@ -10,95 +10,103 @@ import {
   type Verdict,
 } from './installer-report.ts'
 
-/**
- * Reports the objects around a release that are renamed or gone after a change: its owner (an object that
- * applies it, such as a Flux Kustomization), its source, or its address in Terraform.
- */
-export const compareOwners = (comparison: InstallerComparison): readonly InstallerChange[] =>
-  comparison.after.definition.tool === 'Terraform'
-    ? compareAddresses(comparison)
-    : [...findLostOwner(comparison), ...findLostSources(comparison)]
+// Reports the objects around a release that are renamed or gone after a change: an owner (an object that
+// applies the release, such as a Flux Kustomization), a source (such as a HelmRepository), or the release's
+// address in Terraform.
 
-const locateObject = (field: string, object: InstallerObject, { getFileName }: InstallerDefinition) => ({
-  field,
-  object: formatInstallerObjectName(object),
-  file: getFileName(object.content.location.file),
-  line: object.content.location.line,
-})
-
-/**
- * Compares the chains of owners. A new owner above the old ones only adopts them. Any other difference means
- * that an owner lets go of an object.
- */
-function findLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
-  const [oldDefinition, newDefinition] = [comparison.before.definition, comparison.after.definition]
-  const oldOwners = oldDefinition.objects.filter(({ isOwner }) => isOwner)
-  const newOwners = newDefinition.objects.filter(({ isOwner }) => isOwner)
-  const firstDifference = oldOwners.findIndex(
-    ({ pairingKey }, position) => pairingKey !== newOwners[position]?.pairingKey,
-  )
-  const [lostOwner, successor] = [oldOwners[firstDifference], newOwners[firstDifference]]
-  // The object that the lost owner used to apply: the owner below it, or else the release's own object.
-  const child = newOwners[firstDifference - 1] ?? newDefinition.objects[0]
-  if (!lostOwner || child.directOwnerKeys?.includes(lostOwner.pairingKey)) return []
-  const isNamesake =
-    successor && formatInstallerObjectName(successor) === formatInstallerObjectName(lostOwner)
-  const formatOwner = isNamesake ? ({ pairingKey }: InstallerObject) => pairingKey : formatInstallerObjectName
-  return [
-    {
-      ...locateObject('owner', child, newDefinition),
-      ...judgeLostOwner(lostOwner, comparison),
-      before: formatOwner(lostOwner),
-      after: successor ? formatOwner(successor) : t`not set`,
-    },
-  ]
+/** Reports a lost owner and lost sources. For Terraform, it reports a changed address instead. */
+export function compareOwners(comparison: InstallerComparison): readonly InstallerChange[] {
+  if (comparison.after.definition.tool === 'Terraform') return reportChangedAddress(comparison)
+  return [...reportLostOwner(comparison), ...reportLostSources(comparison)]
 }
 
-/** Source: fluxcd.io/flux/faq, "How can I safely move resources from one dir to another?" */
-function judgeLostOwner(owner: InstallerObject, { findRemoval }: InstallerComparison): Verdict {
-  const outcome = owner.kind === 'Kustomization' ? findRemoval?.(owner) : null
-  if (!outcome)
+/**
+ * Compares the old and new owners, from the one nearest to the release outwards. An added outermost owner
+ * only adopts the existing owners. Any other difference means that an owner no longer applies an object.
+ */
+function reportLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
+  const newInstaller = comparison.after.definition
+  const oldOwners = comparison.before.definition.objects.filter(({ isOwner }) => isOwner)
+  const newOwners = newInstaller.objects.filter(({ isOwner }) => isOwner)
+
+  // The nearest owner applies the release's own object, and each further owner applies the owner before it.
+  let ownedObject = newInstaller.objects[0]
+  for (const [level, oldOwner] of oldOwners.entries()) {
+    const newOwner = newOwners[level]
+    if (newOwner?.pairingKey === oldOwner.pairingKey) {
+      ownedObject = newOwner
+      continue
+    }
+    // An object can have several direct owners, of which `newOwners` has only one.
+    const isStillOwner = ownedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
+    if (isStillOwner) return []
+    return [
+      {
+        ...locateObject('owner', ownedObject, newInstaller),
+        ...judgeLostOwner(oldOwner, comparison),
+        ...formatOwnerNames(oldOwner, newOwner),
+      },
+    ]
+  }
+  return []
+}
+
+function formatOwnerNames(
+  oldOwner: InstallerObject,
+  newOwner: InstallerObject | undefined,
+): Pick<InstallerChange, 'before' | 'after'> {
+  const oldName = formatInstallerObjectName(oldOwner)
+  if (!newOwner) return { before: oldName, after: t`not set` }
+  const newName = formatInstallerObjectName(newOwner)
+  // Equal names would hide the change. The pairing keys also include the namespace.
+  if (oldName === newName) return { before: oldOwner.pairingKey, after: newOwner.pairingKey }
+  return { before: oldName, after: newName }
+}
+
+/**
+ * Decides whether the lost owner deletes the release. Source: fluxcd.io/flux/faq, "How can I safely move
+ * resources from one dir to another?"
+ */
+function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison): Verdict {
+  const outcome = owner.kind === 'Kustomization' ? comparison.findRemoval?.(owner) : null
+  if (!outcome) {
     return createUnknownVerdict(
       t`The old owner may delete the release. That is not checked, so the effect is unknown.`,
     )
+  }
   if (outcome.kind !== 'kept') return createEffectVerdict('owner-changed')
-  const { by, setting = '' } = outcome
-  return createHarmlessVerdict(t`Nothing is pruned, because the ${by.kind} ${by.name} has ${setting}.`)
+  const protectingObject = outcome.by
+  const protectingSetting = outcome.setting ?? ''
+  return createHarmlessVerdict(
+    t`Nothing is pruned, because the ${protectingObject.kind} ${protectingObject.name} has ${protectingSetting}.`,
+  )
 }
 
-function findLostSources({ before, after }: InstallerComparison): readonly InstallerChange[] {
-  const keys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
-  // A HelmChart may be replaced by the fields of the HelmRelease, which are compared.
-  return before.definition.objects
-    .filter(
-      ({ pairingKey, kind, referringField }) =>
-        referringField && kind !== 'HelmChart' && keys.has(referringField.key) && !keys.has(pairingKey),
-    )
-    .map((source) => ({
-      ...locateObject('source', source, before.definition),
-      ...createUnknownVerdict(
-        t`The new files do not have the source of the release, so the effect is unknown.`,
-      ),
-      before: formatInstallerObjectName(source),
-      after: t`not set`,
-    }))
+/** Reports each source that is gone, although the object that referred to it is still there. */
+function reportLostSources({ before, after }: InstallerComparison): readonly InstallerChange[] {
+  const remainingKeys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
+  const isLostSource = ({ pairingKey, kind, referringField }: InstallerObject): boolean => {
+    if (!referringField) return false
+    // A HelmRelease can name its chart in its own fields instead of in a HelmChart. `compareInstallers`
+    // reports changes of those fields.
+    if (kind === 'HelmChart') return false
+    return remainingKeys.has(referringField.key) && !remainingKeys.has(pairingKey)
+  }
+  return before.definition.objects.filter(isLostSource).map((source) => ({
+    ...locateObject('source', source, before.definition),
+    ...createUnknownVerdict(
+      t`The new files do not have the source of the release, so the effect is unknown.`,
+    ),
+    before: formatInstallerObjectName(source),
+    after: t`not set`,
+  }))
 }
 
-/** Terraform destroys a resource whose address is gone, unless a `moved` block names it. */
-function compareAddresses({ before, after }: InstallerComparison): readonly InstallerChange[] {
-  const [oldParts, newParts] = [listAddressParts(before.definition), listAddressParts(after.definition)]
-  const lostParts = oldParts.filter((part) => !newParts.includes(part))
-  // Checks whether an address contains a part as whole segments. `[` starts the key of a loop, and also ends
-  // a segment.
-  const isMoved = (part: string): boolean =>
-    after.definition.movedAddresses?.some((address) =>
-      `.${address.replaceAll('[', '.')}.`.includes(`.${part}.`),
-    ) === true
-  const isExplained =
-    lostParts.length > 0
-      ? lostParts.every(isMoved)
-      : oldParts.length === newParts.length || oldParts.some(isMoved)
-  if (isExplained) return []
+/** Terraform destroys a resource whose address is gone, unless a `moved` block names that address. */
+function reportChangedAddress({ before, after }: InstallerComparison): readonly InstallerChange[] {
+  const oldParts = listAddressParts(before.definition)
+  const newParts = listAddressParts(after.definition)
+  if (isAddressKeptOrMoved(oldParts, newParts, after.definition.movedAddresses ?? [])) return []
   return [
     {
       ...locateObject('address', after.definition.objects[0], after.definition),
@@ -112,8 +120,40 @@ function compareAddresses({ before, after }: InstallerComparison): readonly Inst
 }
 
 /** Returns the parts of a Terraform address, such as `['module.tenants', 'helm_release.shop']`. */
-const listAddressParts = ({ objects }: InstallerDefinition): readonly string[] =>
-  objects
+function listAddressParts({ objects }: InstallerDefinition): readonly string[] {
+  return objects
     .filter(({ kind }) => kind !== 'provider')
     .map(({ kind, name }) => `${kind}.${name}`)
     .toReversed()
+}
+
+function isAddressKeptOrMoved(
+  oldParts: readonly string[],
+  newParts: readonly string[],
+  movedAddresses: readonly string[],
+): boolean {
+  const isMoved = (part: string): boolean => movedAddresses.some((address) => hasAddressPart(address, part))
+  const lostParts = oldParts.filter((part) => !newParts.includes(part))
+  if (lostParts.length > 0) return lostParts.every(isMoved)
+  if (oldParts.length === newParts.length) return true
+  // The address has gained a part, as when the release moves into a module.
+  return oldParts.some(isMoved)
+}
+
+/** `module.tenants["a"].helm_release.shop` has the part `module.tenants`, but not `module.tenant`. */
+function hasAddressPart(address: string, part: string): boolean {
+  // A `[` starts the key of a loop, and ends a segment just like a dot.
+  const dottedAddress = address.replaceAll('[', '.')
+  // The surrounding dots make sure that only whole segments match.
+  return `.${dottedAddress}.`.includes(`.${part}.`)
+}
+
+/** Locates a change of a whole object. `aspect` is shown where other changes have the name of a field. */
+function locateObject(
+  aspect: 'owner' | 'source' | 'address',
+  object: InstallerObject,
+  { getFileName }: InstallerDefinition,
+): Pick<InstallerChange, 'field' | 'object' | 'file' | 'line'> {
+  const { file, line } = object.content.location
+  return { field: aspect, object: formatInstallerObjectName(object), file: getFileName(file), line }
+}

@@ -1,6 +1,7 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import type { ReleaseDefinition } from '../../core/exchange/import/result.ts'
 import { readDocuments } from '../../core/exchange/import/read-documents.ts'
+import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/once-for.ts'
 import { type SourceDocument, splitDocuments } from '../../core/text/values/documents.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
@@ -8,15 +9,63 @@ import { toNormalizedPath } from '../evaluate/repository.ts'
 import { parseTracedYaml } from '../evaluate/read-traced.ts'
 import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
-import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
+import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { describeHelmfile } from './helmfile-sections.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import { describeLineage, describeSingleObject } from './kubernetes-objects.ts'
 import { describeTerraform, type TerraformCall } from './terraform-blocks.ts'
 
+// Collects the objects that install a release, such as its HelmRelease with its sources and the
+// Kustomizations that apply it. The result is an `InstallerDefinition`, which has the same form for Flux,
+// Argo CD, Terraform and Helmfile.
+
+/** Where a release is declared, and which other files may belong to its installer. */
+interface DeclarationContext {
+  /** The file with the block, entry or object that declares the release. */
+  readonly declaringFile: NamedFile
+  /** All opened files. Terraform reads the rest of its module from them, and Helmfile its bases. */
+  readonly allFiles: readonly NamedFile[]
+  /** The files in which the sources of a HelmRelease are searched. */
+  readonly fluxSourceFiles: readonly NamedFile[]
+  /** Set if the release is in a Terraform module that another module calls. */
+  readonly moduleCall?: TerraformCall | null
+}
+
 /**
- * Collects the objects that define how a virtual cluster among `files` is installed, such as its HelmRelease
- * with its sources and owners. Returns null unless Flux, Argo CD, Terraform or Helmfile installs it.
+ * Without an evaluated folder, values are traced to the names of the opened files, which need no conversion.
+ */
+const withoutFolderEvaluation = {
+  isWholeFolderEvaluated: false,
+  getFileName: (fileName: string): string => fileName,
+}
+
+const indexFilesByPath = memoizePerObject(
+  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
+)
+
+/** Parses one YAML document of a file. The list is empty unless the document is a valid map. */
+const parseDocumentAsMaps = memoizePerObject(
+  ({ text, linesBefore }: SourceDocument, fileName: string): readonly TracedMap[] => {
+    const result = parseTracedYaml(text, (lineInDocument) => ({
+      file: fileName,
+      line: linesBefore + lineInDocument,
+    }))
+    return result.ok ? result.documents.filter(isTracedMap) : []
+  },
+)
+
+/**
+ * Parses the documents of a file that are maps. `readDocuments` first puts quotes around templates such as
+ * `{{ .name }}`, so that they count as text.
+ */
+const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] => {
+  const { parsedDocuments } = readDocuments(splitDocuments(text, inputLimits.documents))
+  return parsedDocuments.flatMap(({ document }) => parseDocumentAsMaps(document, name))
+})
+
+/**
+ * Finds the installer of a virtual cluster among the opened files. Returns null unless it is Flux, Argo CD,
+ * Terraform or Helmfile.
  */
 export function findDefinition(
   {
@@ -24,111 +73,100 @@ export function findDefinition(
     importedRelease,
     tracedCluster,
   }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
-  files: readonly NamedFile[],
+  allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  if (!tracedCluster)
-    return importedRelease.definition
-      ? readDefinition(importedRelease.definition, { file, files, objectFiles: [file] })
-      : null
-  // Terraform and Helmfile install it with a `block`. For Flux and Argo CD, `lineage` lists the objects that
-  // lead to it.
-  const { tracedOwnerObjects, installingBlock, getFile } = tracedCluster
-  if (!installingBlock)
-    return collectObjects(describeLineage(tracedOwnerObjects ?? []), {
-      isWholeFolderEvaluated: true,
-      getFileName: (path) => getFile(path).name,
-    })
-  const call = installingBlock.call && { ...installingBlock.call, file: getFile(installingBlock.call.file) }
-  const definition = readDefinition(installingBlock.definition, {
-    file: getFile(installingBlock.file),
-    files,
-    objectFiles: [],
-    call,
-  })
-  return definition && { ...definition, isWholeFolderEvaluated: true }
+  if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
+  // The cluster was read from a single file, so only that file can have its Flux sources.
+  const declaration = importedRelease.definition
+  if (!declaration) return null
+  return readInstaller(declaration, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
 }
 
 /**
- * Like `findDefinition`, but for a release that was imported from `files` without evaluating their folder.
+ * Finds the installer of a release that was imported from several files at once, without evaluating their
+ * folder.
  */
 export function findImportedDefinition(
-  { definition }: Pick<ImportedRelease, 'definition'>,
-  files: readonly NamedFile[],
+  importedRelease: Pick<ImportedRelease, 'definition'>,
+  allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  const file = files.find(({ name }) => name === definition?.file) ?? files[0]
-  return definition && file ? readDefinition(definition, { file, files, objectFiles: files }) : null
+  const declaration = importedRelease.definition
+  if (!declaration) return null
+  const declaringFile = allFiles.find(({ name }) => name === declaration.file) ?? allFiles[0]
+  if (!declaringFile) return null
+  return readInstaller(declaration, { declaringFile, allFiles, fluxSourceFiles: allFiles })
 }
 
-interface Surroundings {
-  readonly file: NamedFile
-  readonly files: readonly NamedFile[]
-  /** The files with the Kubernetes objects that the release may refer to. */
-  readonly objectFiles: readonly NamedFile[]
-  readonly call?: TerraformCall | null
-}
-
-const keepName = (path: string): string => path
-
-function readDefinition(
-  definition: ReleaseDefinition,
-  surroundings: Surroundings,
+function findInstallerInEvaluatedFolder(
+  { tracedOwnerObjects = [], installingBlock, getFile }: TracedClusterWithFiles,
+  allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  const { file, files, objectFiles, call = null } = surroundings
-  if (definition.format === 'hcl') {
-    const blocks = describeTerraform(definition, file, call, files)
-    return { ...blocks, tool: 'Terraform', isWholeFolderEvaluated: false, getFileName: keepName }
-  }
-  // `at` is the path of the release in its YAML document.
-  const { source, objectPath } = definition
-  const [root] = traceDocument(source, file.name)
-  if (!root) return null
-  const isHelmfile = !root.entries.has('kind') && objectPath[0] === 'releases'
-  if (!isHelmfile)
-    return collectObjects(describeSingleObject(root, objectPath, objectFiles.flatMap(traceFile)), {
-      isWholeFolderEvaluated: false,
-      getFileName: keepName,
+  // Only Terraform and Helmfile have an installing block. For Flux and Argo CD, the evaluation has already
+  // collected the objects.
+  if (!installingBlock) {
+    return createGitOpsInstaller(describeLineage(tracedOwnerObjects), {
+      isWholeFolderEvaluated: true,
+      getFileName: (filePath) => getFile(filePath).name,
     })
-  const byPath = indexFiles(files)
-  const readPath = (path: string): readonly TracedMap[] => {
-    const namedFile = byPath.get(path)
-    return namedFile ? traceFile(namedFile) : []
   }
-  const [release, ...sections] = describeHelmfile(root, objectPath, readPath)
-  if (!release) return null
-  return {
-    tool: 'Helmfile',
-    objects: [release, ...sections],
-    isWholeFolderEvaluated: false,
-    getFileName: keepName,
-  }
+  const { call } = installingBlock
+  const installer = readInstaller(installingBlock.definition, {
+    declaringFile: getFile(installingBlock.file),
+    allFiles,
+    fluxSourceFiles: [],
+    moduleCall: call && { ...call, file: getFile(call.file) },
+  })
+  return installer && { ...installer, isWholeFolderEvaluated: true }
 }
 
-function collectObjects(
-  [mainObject, ...relatedObjects]: readonly InstallerObject[],
-  {
-    isWholeFolderEvaluated,
-    getFileName,
-  }: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
+/**
+ * Reads an installer, starting from the Terraform block, Helmfile entry or Kubernetes object that declares
+ * its release.
+ */
+function readInstaller(
+  declaration: ReleaseDefinition,
+  context: DeclarationContext,
 ): InstallerDefinition | null {
-  if (!mainObject) return null
-  const tool = mainObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
-  return { tool, objects: [mainObject, ...relatedObjects], isWholeFolderEvaluated, getFileName }
+  const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = context
+  if (declaration.format === 'hcl') {
+    const blocks = describeTerraform(declaration, declaringFile, moduleCall, allFiles)
+    return { ...blocks, tool: 'Terraform', ...withoutFolderEvaluation }
+  }
+
+  const [document] = parseDocumentAsMaps(declaration.source, declaringFile.name)
+  if (!document) return null
+  const releasePath = declaration.objectPath
+  const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
+  if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
+
+  const objects = describeSingleObject(document, releasePath, fluxSourceFiles.flatMap(parseFileAsMaps))
+  return createGitOpsInstaller(objects, withoutFolderEvaluation)
 }
 
-const indexFiles = memoizePerObject(
-  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
-)
+function readHelmfileInstaller(
+  document: TracedMap,
+  releasePath: Path,
+  allFiles: readonly NamedFile[],
+): InstallerDefinition | null {
+  const filesByPath = indexFilesByPath(allFiles)
+  const readMapsOfFile = (filePath: string): readonly TracedMap[] => {
+    const file = filesByPath.get(filePath)
+    return file ? parseFileAsMaps(file) : []
+  }
+  const [release, ...otherSections] = describeHelmfile(document, releasePath, readMapsOfFile)
+  if (!release) return null
+  return { tool: 'Helmfile', objects: [release, ...otherSections], ...withoutFolderEvaluation }
+}
 
-const traceDocument = memoizePerObject(
-  ({ text, linesBefore }: SourceDocument, file: string): readonly TracedMap[] => {
-    const result = parseTracedYaml(text, (offset) => ({ file, line: linesBefore + offset }))
-    return result.ok ? result.documents.filter(isTracedMap) : []
-  },
-)
-
-/** Parses the documents of a file that are maps. The placeholders of other tools count as text. */
-const traceFile = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] =>
-  readDocuments(splitDocuments(text, inputLimits.documents)).parsedDocuments.flatMap(({ document }) =>
-    traceDocument(document, name),
-  ),
-)
+/**
+ * Creates a Flux or Argo CD installer, depending on the kind of the first object. Returns null if there are
+ * no objects.
+ */
+function createGitOpsInstaller(
+  [releaseObject, ...relatedObjects]: readonly InstallerObject[],
+  fileFacts: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
+): InstallerDefinition | null {
+  if (!releaseObject) return null
+  const tool = releaseObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
+  return { tool, objects: [releaseObject, ...relatedObjects], ...fileFacts }
+}

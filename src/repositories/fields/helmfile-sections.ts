@@ -1,15 +1,10 @@
 import { applyHelmfileInheritance } from '../../core/exchange/import/helmfile.ts'
-import type { Path } from '../../core/text/json.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import type { Json, Path } from '../../core/text/json.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
-import { groupItems } from '../../core/text/values/group-by.ts'
-import { memoize } from '../evaluate/memoize.ts'
 import { toNormalizedPath } from '../evaluate/repository.ts'
 import {
   getTracedValue,
-  walkTracedLeaves,
   getTracedMap,
-  mapScalarsAndKeys,
   getTracedMaps,
   mergeTraced,
   toPlainJson,
@@ -17,149 +12,159 @@ import {
   getStringOrEmpty,
   getStringList,
   type TracedMap,
+  type TracedValue,
   createTracedMap,
   traceJson,
 } from '../evaluate/traced.ts'
-import { type InstallerObject, serialiseValue } from './installer-object.ts'
+import { createStateValueAppender, type HelmfileReader } from './helmfile-state-values.ts'
+import type { InstallerObject } from './installer-object.ts'
 import { helmfileTables } from './tables/helmfile.ts'
 
-// Collects the sections of a Helmfile that affect one release, so that two versions of them can be compared
-// field by field. Values are "traced": the `at` of each is its file and line.
+// Collects the sections of a Helmfile that affect one release, so that they can be compared field by field
+// before and after a change. Each section becomes an `InstallerObject`: reports show its `kind` and `name`,
+// its `pairingKey` finds its counterpart after the change, and its `fieldRoles` say what a change of each
+// field means.
 
-/** Reads the maps in the file at a path. Returns none if there is no such file. */
-type DocumentReader = (path: string) => readonly TracedMap[]
+/** Reports name the file itself for the sections that have no name of their own. */
+const unnamedSection = { kind: 'Helmfile', name: '' }
 
 /**
  * Returns the release, followed by the sections of the file and its bases that apply to it: defaults,
  * top-level fields, repository and environments.
- * @param root the document that has the release at the path `at`
+ * @param releaseDocument the YAML document that has the release at `releasePath`
  */
 export function describeHelmfile(
-  root: TracedMap,
-  at: Path,
-  readDocuments: DocumentReader,
+  releaseDocument: TracedMap,
+  releasePath: Path,
+  readFile: HelmfileReader,
 ): readonly InstallerObject[] {
-  const releaseEntry = getTracedMap(root, at)
-  if (!releaseEntry) return []
+  const writtenRelease = getTracedMap(releaseDocument, releasePath)
+  if (!writtenRelease) return []
 
-  // Merge the file with its bases.
-  const readRelative = (path: string): readonly TracedMap[] =>
-    readDocuments(toNormalizedPath(root.location.file, '..', path))
-  const documents = [...readDocuments(toNormalizedPath(root.location.file)), root]
-  const bases = [...new Set(documents.flatMap((document) => getStringList(document, ['bases'])))].flatMap(
-    readRelative,
-  )
-  const mergedFile = [...bases, ...documents].reduce(mergeTraced)
-  const appendStateValues = createStateAdder(mergedFile, readRelative)
+  const helmfilePath = releaseDocument.location.file
+  const readRelativeFile: HelmfileReader = (filePath) =>
+    readFile(toNormalizedPath(helmfilePath, '..', filePath))
+  // The document with the release is repeated at the end, so that it wins when the documents are merged.
+  const ownDocuments = [...readFile(toNormalizedPath(helmfilePath)), releaseDocument]
+  const basePaths = new Set(ownDocuments.flatMap((document) => getStringList(document, ['bases'])))
+  const baseDocuments = [...basePaths].flatMap(readRelativeFile)
+  const documents = [...baseDocuments, ...ownDocuments]
+  const helmfile = documents.reduce(mergeTraced)
 
-  // Find the sections that apply to the release. A chart is written as `REPOSITORY/NAME`.
-  const release = inheritTemplates(releaseEntry, mergedFile)
-  const [repositoryName, ...chart] = getStringOrEmpty(release, ['chart']).split('/')
-  const repository = [...bases, ...documents]
-    .flatMap((document) => getTracedMaps(document, ['repositories']))
-    .findLast((item) => getStringOrEmpty(item, ['name']) === repositoryName)
-  // The name of a repository does not matter if its address is compared.
-  const chartName = traceJson(
-    chart.join('/'),
-    getTracedValue(release, ['chart'])?.location ?? release.location,
-  )
-  const defaults = [...(getTracedMap(mergedFile, ['helmDefaults'])?.entries ?? [])].filter(
-    ([key]) => !release.entries.has(key),
-  )
-  const environments = [...(getTracedMap(mergedFile, ['environments'])?.entries ?? [])]
-  const describeSection = (
-    kind: keyof typeof helmfileTables,
-    name: string,
-    content: TracedMap,
-  ): InstallerObject => ({
-    kind,
-    name,
-    pairingKey: kind,
-    fieldRoles: helmfileTables[kind],
-    content: kind === 'file' ? content : appendStateValues(content),
+  const release = inheritTemplates(writtenRelease, helmfile)
+  const repository = findRepository(release, documents)
+  const appendStateValues = createStateValueAppender(helmfile, readRelativeFile)
+  const withStateValues = (section: InstallerObject): InstallerObject => ({
+    ...section,
+    content: appendStateValues(section.content),
   })
-  // Reports name the file itself for sections that have no name of their own.
-  const file = { kind: 'Helmfile', name: '' }
-  return [
-    describeSection(
-      'release',
-      getStringOrEmpty(release, ['name']),
-      repository ? setInTracedMap(release, ['chart'], chartName) : release,
-    ),
-    // A field may move between the release and the defaults, so they share a key.
-    {
-      ...describeSection('defaults', '', createTracedMap(mergedFile.location, defaults)),
-      ...file,
-      pairingKey: 'release',
-      contentPath: ['helmDefaults'],
-    },
-    { ...describeSection('file', '', mergedFile), ...file },
-    ...(repository
-      ? [describeSection('repository', getStringOrEmpty(repository, ['name']), repository)]
-      : []),
-    ...environments.flatMap(([name, content]) =>
-      content.kind === 'map'
-        ? [{ ...describeSection('environment', name, content), pairingKey: `environment ${name}` }]
-        : [],
-    ),
+
+  const sections = [
+    withStateValues(createReleaseSection(repository ? dropRepositoryName(release) : release)),
+    withStateValues(createDefaultsSection(helmfile, release)),
+    createTopLevelSection(helmfile),
   ]
-}
-
-/** Adds the fields of its templates to a release. Those that it sets itself keep their lines. */
-function inheritTemplates(release: TracedMap, file: TracedMap): TracedMap {
-  if (!file.entries.has('templates')) return release
-  const sections = ['templates', 'defaultInherit'].map(
-    (key) => [key, toPlainJson(getTracedValue(file, [key]) ?? traceJson([], file.location))] as const,
-  )
-  const fields = applyHelmfileInheritance(toPlainJson(release), {
-    ...Object.fromEntries(sections),
-    releases: [],
-  })
-  const entries = Object.entries(fields).map(([key, value]) => {
-    const writtenValue = release.entries.get(key)
-    return [
-      key,
-      writtenValue && isSameJson(toPlainJson(writtenValue), value)
-        ? writtenValue
-        : traceJson(value, release.location),
-    ] as const
-  })
-  return createTracedMap(release.location, entries)
+  if (repository) sections.push(withStateValues(createRepositorySection(repository)))
+  return [...sections, ...createEnvironmentSections(helmfile).map(withStateValues)]
 }
 
 /**
- * Templates and `condition` read the state values of an environment. The returned function appends those
- * values to such fields, so that `installed: {{ .Values.shop.enabled }}` changes when `shop.enabled` does.
+ * Adds the fields of its templates to a release. A field that stays as the release has written it keeps its
+ * line.
  */
-function createStateAdder(file: TracedMap, readRelative: DocumentReader): (section: TracedMap) => TracedMap {
-  const environments = [...(getTracedMap(file, ['environments'])?.entries.values() ?? [])]
-  const stateValueMaps = [file, ...environments]
-    .flatMap((section) => ['values', 'secrets'].map((key) => getTracedValue(section, [key])))
-    .flatMap((list) => (list?.kind === 'list' ? list.items : []))
-    .flatMap((item) => (item.kind === 'map' ? [item] : readRelative(getStringOrEmpty(item, []))))
-  const leavesByFirstKey = groupItems(
-    stateValueMaps.flatMap((layer) => [...walkTracedLeaves(layer)]),
-    ([path]) => path.split(/[.[]/, 1)[0] ?? '',
-  )
-  const listValues = memoize((expression) => {
-    // The path is that of a condition such as `shop.enabled`, or of a single `{{ .Values.shop.enabled }}`.
-    const [, path = ''] =
-      /^([\w.-]+)$/.exec(expression) ??
-      /^[^{]*\{\{[- ]*\.Values\.([\w.]+)[- ]*\}\}[^{]*$/.exec(expression) ??
-      []
-    // Of any other template, we only know that it may use the values whose first key it contains.
-    return [...new Set(expression.match(/[\w-]+/g))]
-      .flatMap((word) => leavesByFirstKey.get(word) ?? [])
-      .filter(([leafPath]) => leafPath.startsWith(path))
-      .map(([leafPath, value]) => `\n${leafPath}=${serialiseValue(value)}`)
-      .join('')
+function inheritTemplates(release: TracedMap, helmfile: TracedMap): TracedMap {
+  if (!helmfile.entries.has('templates')) return release
+  const inheritedRelease = applyHelmfileInheritance(toPlainJson(release), {
+    templates: readPlainSection(helmfile, 'templates'),
+    defaultInherit: readPlainSection(helmfile, 'defaultInherit'),
+    // `defaultInherit` only counts in a file that has a list of releases.
+    releases: [],
   })
-  return (section) => {
-    const condition = getTracedValue(section, ['condition'])
-    return mapScalarsAndKeys(section, (scalar) =>
-      scalar === condition || isPlaceholder(scalar.value)
-        ? { ...scalar, value: `${scalar.value}${listValues(String(scalar.value))}` }
-        : scalar,
-    )
+  const fields = new Map<string, TracedValue>()
+  for (const [key, value] of Object.entries(inheritedRelease)) {
+    const writtenValue = release.entries.get(key)
+    const isAsWritten = writtenValue !== undefined && isSameJson(toPlainJson(writtenValue), value)
+    fields.set(key, isAsWritten ? writtenValue : traceJson(value, release.location))
   }
+  return createTracedMap(release.location, fields)
+}
+
+/** Returns a top-level field as JSON, or an empty list if it is missing. */
+function readPlainSection(helmfile: TracedMap, key: string): Json {
+  const section = helmfile.entries.get(key)
+  return section ? toPlainJson(section) : []
+}
+
+/** Finds the repository `loft` for the chart `loft/vcluster`. The last one of that name wins. */
+function findRepository(release: TracedMap, documents: readonly TracedMap[]): TracedMap | undefined {
+  const [repositoryName] = getStringOrEmpty(release, ['chart']).split('/')
+  return documents
+    .flatMap((document) => getTracedMaps(document, ['repositories']))
+    .findLast((repository) => getStringOrEmpty(repository, ['name']) === repositoryName)
+}
+
+/**
+ * Shortens the chart `loft/vcluster` to `vcluster`, so that renaming a repository is no change. Its URL is
+ * still compared in its own section.
+ */
+function dropRepositoryName(release: TracedMap): TracedMap {
+  const [, ...chartSegments] = getStringOrEmpty(release, ['chart']).split('/')
+  const { location } = getTracedValue(release, ['chart']) ?? release
+  return setInTracedMap(release, ['chart'], traceJson(chartSegments.join('/'), location))
+}
+
+function createReleaseSection(release: TracedMap): InstallerObject {
+  const name = getStringOrEmpty(release, ['name'])
+  return {
+    kind: 'release',
+    name,
+    pairingKey: 'release',
+    fieldRoles: helmfileTables.release,
+    content: release,
+  }
+}
+
+/** Creates the section for the `helmDefaults` that the release does not override. */
+function createDefaultsSection(helmfile: TracedMap, release: TracedMap): InstallerObject {
+  const allDefaults = getTracedMap(helmfile, ['helmDefaults'])?.entries ?? []
+  const usedDefaults = [...allDefaults].filter(([key]) => !release.entries.has(key))
+  return {
+    ...unnamedSection,
+    // The defaults are compared together with the release, so that moving a field between the two is no
+    // change.
+    pairingKey: 'release',
+    fieldRoles: helmfileTables.defaults,
+    content: createTracedMap(helmfile.location, usedDefaults),
+    contentPath: ['helmDefaults'],
+  }
+}
+
+function createTopLevelSection(helmfile: TracedMap): InstallerObject {
+  return { ...unnamedSection, pairingKey: 'file', fieldRoles: helmfileTables.file, content: helmfile }
+}
+
+function createRepositorySection(repository: TracedMap): InstallerObject {
+  const name = getStringOrEmpty(repository, ['name'])
+  return {
+    kind: 'repository',
+    name,
+    pairingKey: 'repository',
+    fieldRoles: helmfileTables.repository,
+    content: repository,
+  }
+}
+
+function createEnvironmentSections(helmfile: TracedMap): readonly InstallerObject[] {
+  const sections: InstallerObject[] = []
+  for (const [name, content] of getTracedMap(helmfile, ['environments'])?.entries ?? []) {
+    if (content.kind !== 'map') continue
+    sections.push({
+      kind: 'environment',
+      name,
+      pairingKey: `environment ${name}`,
+      fieldRoles: helmfileTables.environment,
+      content,
+    })
+  }
+  return sections
 }

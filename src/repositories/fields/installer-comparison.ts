@@ -5,10 +5,11 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 // Types for comparing how a release is installed before and after a change. The "installer" is the set of
 // Flux, Argo CD, Terraform or Helmfile objects that install it.
 
-/** A release before or after a change. */
+/** One side of a change: the release before it, or after it. */
 export interface ReleaseVersion {
   /** Null if this side has only values. The installer is then assumed to stay as the other side has it. */
   readonly definition: InstallerDefinition | null
+  /** The chart version: an exact one or a range. */
   readonly version: string | null
   readonly values: JsonObject
 }
@@ -18,7 +19,8 @@ export interface InstallerComparison {
   readonly before: ReleaseVersion & { readonly definition: InstallerDefinition }
   readonly after: ReleaseVersion & { readonly definition: InstallerDefinition }
   /**
-   * Finds out what happens to the release if this owner no longer applies it. That needs the whole
+   * Predicts what happens to the release if one of its owners no longer applies it. An owner is an object
+   * that applies the release's own object, such as a Flux Kustomization. The prediction needs the whole
    * repository.
    */
   readonly findRemoval?: ((owner: InstallerObject) => RemovalOutcome | null) | undefined

@@ -5,7 +5,6 @@ import { findReferencePath, findFluxSources } from '../evaluate/flux/referred-so
 import type { AppliedObject } from '../evaluate/traced-cluster.ts'
 import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
-  getTracedValue,
   isTracedMap,
   getTracedItems,
   getTracedMap,
@@ -17,143 +16,215 @@ import type { InstallerObject } from './installer-object.ts'
 import { argoTables } from './tables/argo-cd.ts'
 import { fluxTables, ociChartTable } from './tables/flux.ts'
 
-// Converts Flux and Argo CD objects to `InstallerObject`s, which pair each object with the table of its
-// fields, so that two versions can be compared. An "owner" is an object that applies or generates the
-// release's own object. An object's `key` pairs it with its counterpart in the other version, and its
-// `prefix` is the path of its content, if that is only a part of a document.
+// Converts the Flux and Argo CD objects that install a release to `InstallerObject`s, so that they can be
+// compared field by field before and after a change. The `pairingKey` of an object finds its counterpart
+// after the change, and its `fieldRoles` say what a change of each field means.
+//
+// The release's own object is its HelmRelease or Application. Its pairing key is just its kind. An owner is
+// an object that applies or generates it, and has a key such as `Kustomization flux-system/apps`. A source
+// adds a word to the key of the object that it belongs to, as in `HelmRelease chart`.
+
+/** An object without a namespace is assumed to be in the usual namespace of its tool. */
+const defaultArgoNamespace = 'argocd'
+const defaultFluxNamespace = 'flux-system'
+
+const applicationTemplatePath = ['spec', 'template']
+
+/** An Argo CD Application, or the template for one in an ApplicationSet. */
+interface Application {
+  /** The fields that the Application and its sources have in common. */
+  readonly identity: Pick<InstallerObject, 'kind' | 'name' | 'pairingKey' | 'directOwnerKeys'>
+  readonly content: TracedMap
+  /** The path of `content` in its object. It is empty except for a template. */
+  readonly contentPath: Path
+  readonly isOwner: boolean
+}
 
 /**
- * Describes the objects in a lineage, which starts with the one that installs the release and continues with
- * its owners.
+ * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
+ * @param appliedObjects the release's own object, followed by its owners, the nearest first
  */
-export const describeLineage = (lineage: readonly AppliedObject[]): readonly InstallerObject[] =>
-  lineage
-    .filter(({ object }) => findTable(getKind(object)))
-    .flatMap((appliedObject, index) => describeWithSources(appliedObject, { isOwner: index > 0 }))
-
-/**
- * Describes a HelmRelease, Application or ApplicationSet that is read without its repository.
- * @param root the document, which has the object at the path `at`
- * @param otherObjects the objects of the same files, which it may refer to
- */
-export function describeSingleObject(
-  root: TracedValue,
-  at: Path,
-  otherObjects: readonly TracedMap[],
-): readonly InstallerObject[] {
-  const object = getTracedMap(root, at)
-  if (!object || !findTable(getKind(object))) return []
-  const store = new ObjectStore()
-  for (const other of otherObjects) store.add(other)
-  // The object may be embedded in another one, such as a ResourceSet, which then owns it.
-  const owners = at.length > 0 && isTracedMap(root) && findTable(getKind(root)) ? [root] : []
-  const describeOwner = (owner: TracedMap) =>
-    describeWithSources({ object: owner, sources: [] }, { isOwner: true })
-  const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, ['spec', 'template']) : null
-  if (template) {
-    const base = {
-      kind: 'ApplicationSet',
-      name: getStringOrEmpty(object, metadataNamePath),
-      pairingKey: 'Application',
-    }
-    return [
-      ...describeApplication(base, template, ['spec', 'template']),
-      ...[object, ...owners].flatMap(describeOwner),
-    ]
-  }
+export function describeLineage(appliedObjects: readonly AppliedObject[]): readonly InstallerObject[] {
+  const [releaseObject, ...owners] = appliedObjects.filter(({ object }) => isSupportedKind(object))
+  if (!releaseObject) return []
   return [
-    ...describeWithSources({ object, sources: findFluxSources(object, store) }, { isOwner: false }),
-    ...owners.flatMap(describeOwner),
+    ...convertWithSources(releaseObject, { isOwner: false }),
+    ...owners.flatMap((owner) => convertWithSources(owner, { isOwner: true })),
   ]
 }
 
-const getKind = (object: TracedMap): string => getStringOrEmpty(object, ['kind'])
+/**
+ * Converts a HelmRelease, Application or ApplicationSet that is read without its repository.
+ * @param otherObjects the objects of the same files, among which its Flux sources are searched
+ */
+export function describeSingleObject(
+  document: TracedValue,
+  objectPath: Path,
+  otherObjects: readonly TracedMap[],
+): readonly InstallerObject[] {
+  const object = getTracedMap(document, objectPath)
+  if (!object || !isSupportedKind(object)) return []
+  const objectStore = new ObjectStore()
+  for (const otherObject of otherObjects) objectStore.add(otherObject)
 
-function findTable(kind: string): InstallerObject['fieldRoles'] | undefined {
-  if (kind === 'Application' || kind === 'ApplicationSet') return argoTables[kind]
-  return Object.hasOwn(fluxTables, kind) ? fluxTables[kind] : undefined
+  // The object may be embedded in another one, such as a ResourceSet, which then owns it.
+  const isEmbedded = objectPath.length > 0 && isTracedMap(document) && isSupportedKind(document)
+  const embeddingOwners = isEmbedded ? convertOwnerWithoutFluxSources(document) : []
+
+  const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
+  if (template) return [...convertApplicationSet(object, template), ...embeddingOwners]
+
+  const sources = findFluxSources(object, objectStore)
+  return [...convertWithSources({ object, sources }, { isOwner: false }), ...embeddingOwners]
 }
 
-/** An owner is identified by its name. A FluxInstance stands for the Kustomization that it creates. */
-function getOwnerKey(object: TracedMap): string {
-  const kind = getKind(object)
-  const namespace =
-    getStringOrEmpty(object, metadataNamespacePath) ||
-    (kind.startsWith('Application') ? 'argocd' : 'flux-system')
-  return kind === 'FluxInstance'
-    ? `Kustomization ${namespace}/${getStringOrEmpty(object, ['spec', 'sync', 'name']) || namespace}`
-    : `${kind} ${namespace}/${getStringOrEmpty(object, metadataNamePath)}`
+/**
+ * The template stands for the Application that it generates, so it gets that pairing key. The ApplicationSet
+ * is its owner.
+ */
+function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): readonly InstallerObject[] {
+  const templateObjects = convertApplication({
+    identity: { kind: 'ApplicationSet', name: getName(applicationSet), pairingKey: 'Application' },
+    content: template,
+    contentPath: applicationTemplatePath,
+    isOwner: false,
+  })
+  return [...templateObjects, ...convertOwnerWithoutFluxSources(applicationSet)]
 }
 
-function describeWithSources(
+function convertOwnerWithoutFluxSources(owner: TracedMap): readonly InstallerObject[] {
+  return convertWithSources({ object: owner, sources: [] }, { isOwner: true })
+}
+
+/**
+ * Returns an object, followed by its sources: the `spec.sources` of an Application, or the objects that a
+ * Flux object refers to.
+ */
+function convertWithSources(
   { object, sources, directOwners }: AppliedObject,
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
-  const base = {
+  const identity: Application['identity'] = {
     kind,
-    name: getStringOrEmpty(object, metadataNamePath),
-    pairingKey: isOwner ? getOwnerKey(object) : kind,
-    directOwnerKeys: directOwners?.map(getOwnerKey),
+    name: getName(object),
+    pairingKey: isOwner ? formatOwnerKey(object) : kind,
+    directOwnerKeys: directOwners?.map(formatOwnerKey),
   }
-  if (kind === 'Application') return describeApplication(base, object, [], isOwner)
-  const objects: InstallerObject[] = [
-    { ...base, fieldRoles: findTable(kind) ?? {}, content: object, isOwner },
-  ]
-  // Each source is referred to by the object before it: HelmRelease, HelmChart, HelmRepository.
-  let previousObject = { key: base.pairingKey, content: object }
-  for (const content of sources) {
-    const sourceKind = getKind(content)
-    const isChart = sourceKind === 'OCIRepository' && kind === 'HelmRelease'
-    const table = isChart ? ociChartTable : findTable(sourceKind)
-    if (!table) break
-    const key = `${base.pairingKey} ${sourceKind === 'HelmChart' ? 'chart' : 'source'}`
-    const referrer = {
-      key: previousObject.key,
-      field: findReferencePath(previousObject.content)?.join('.') ?? '',
-    }
-    objects.push({
-      kind: sourceKind,
-      name: getStringOrEmpty(content, metadataNamePath),
-      pairingKey: key,
-      fieldRoles: table,
-      content,
-      referringField: referrer,
+  if (kind === 'Application')
+    return convertApplication({ identity, content: object, contentPath: [], isOwner })
+  const convertedObject: InstallerObject = {
+    ...identity,
+    fieldRoles: findFieldRoles(kind) ?? {},
+    content: object,
+    isOwner,
+  }
+  return [convertedObject, ...convertFluxSources(convertedObject, sources)]
+}
+
+/**
+ * Converts sources of which each refers to the next, such as the HelmChart of a HelmRelease and its
+ * HelmRepository. Stops at an unsupported kind.
+ */
+function convertFluxSources(
+  parent: InstallerObject,
+  sources: readonly TracedMap[],
+): readonly InstallerObject[] {
+  const convertedSources: InstallerObject[] = []
+  for (const source of sources) {
+    const kind = getKind(source)
+    const isOciChart = kind === 'OCIRepository' && parent.kind === 'HelmRelease'
+    const fieldRoles = isOciChart ? ociChartTable : findFieldRoles(kind)
+    if (!fieldRoles) break
+    const referrer = convertedSources.at(-1) ?? parent
+    const referringPath = findReferencePath(referrer.content)?.join('.') ?? ''
+    convertedSources.push({
+      kind,
+      name: getName(source),
+      pairingKey: `${parent.pairingKey} ${kind === 'HelmChart' ? 'chart' : 'source'}`,
+      fieldRoles,
+      content: source,
+      referringField: { key: referrer.pairingKey, field: referringPath },
     })
-    previousObject = { key, content }
+  }
+  return convertedSources
+}
+
+/**
+ * Returns an Application, followed by its sources. Their pairing keys have no index, so their order does not
+ * matter.
+ */
+function convertApplication({
+  identity,
+  content,
+  contentPath,
+  isOwner,
+}: Application): readonly InstallerObject[] {
+  const objects: InstallerObject[] = [
+    { ...identity, fieldRoles: argoTables.Application, content, contentPath, isOwner },
+  ]
+  const sourcePaths = listArgoSourcePaths(content)
+  for (const sourcePath of sourcePaths) {
+    const source = getTracedMap(content, sourcePath)
+    if (!source) continue
+    const chart = findChartOfSource(source)
+    // A single source is always kept, whatever its name. Among several, the charts of other programs are left
+    // out.
+    const isUnrelatedChart = chart !== null && sourcePaths.length > 1 && !isVclusterChart(chart)
+    if (isUnrelatedChart) continue
+    const isGitSource = chart === null
+    objects.push({
+      ...identity,
+      pairingKey: `${identity.pairingKey} ${isGitSource ? 'files' : 'chart'}`,
+      fieldRoles: isGitSource ? argoTables.gitSource : argoTables.chartSource,
+      content: source,
+      contentPath: [...contentPath, ...sourcePath],
+    })
   }
   return objects
 }
 
+/** An Application has either a list `spec.sources` or a single `spec.source`. */
+function listArgoSourcePaths(application: TracedMap): readonly Path[] {
+  const sources = getTracedItems(application, ['spec', 'sources'])
+  if (sources.length === 0) return [['spec', 'source']]
+  return sources.map((_, index) => ['spec', 'sources', String(index)])
+}
+
+/** Returns the name or OCI URL of the chart, or null for a source with files from Git. */
+function findChartOfSource(source: TracedMap): string | null {
+  const chartName = getStringOrEmpty(source, ['chart'])
+  if (chartName !== '') return chartName
+  const repositoryUrl = getStringOrEmpty(source, ['repoURL'])
+  return repositoryUrl.startsWith('oci://') ? repositoryUrl : null
+}
+
 /**
- * Describes an Application and its sources. The order of sources does not matter, and those of other charts
- * are left out.
+ * Returns a key such as `Kustomization flux-system/apps`. A FluxInstance gets the key of the Kustomization
+ * that it creates.
  */
-function describeApplication(
-  base: Pick<InstallerObject, 'kind' | 'name' | 'pairingKey'>,
-  content: TracedMap,
-  prefix: Path,
-  isOwner = false,
-): readonly InstallerObject[] {
-  const sourcePaths = getTracedItems(content, ['spec', 'sources']).map((_, index) => [
-    'spec',
-    'sources',
-    String(index),
-  ])
-  const sources = (sourcePaths.length > 0 ? sourcePaths : [['spec', 'source']]).flatMap(
-    (path): InstallerObject[] => {
-      const source = getTracedValue(content, path)
-      if (source?.kind !== 'map') return []
-      const address = getStringOrEmpty(source, ['repoURL'])
-      // This is empty for a source with files from Git.
-      const chart = getStringOrEmpty(source, ['chart']) || (address.startsWith('oci://') ? address : '')
-      if (chart !== '' && sourcePaths.length > 1 && !isVclusterChart(chart)) return []
-      const key = `${base.pairingKey} ${chart === '' ? 'files' : 'chart'}`
-      const table = chart === '' ? argoTables.gitSource : argoTables.chartSource
-      return [
-        { ...base, pairingKey: key, fieldRoles: table, content: source, contentPath: [...prefix, ...path] },
-      ]
-    },
-  )
-  return [{ ...base, fieldRoles: argoTables.Application, content, contentPath: prefix, isOwner }, ...sources]
+function formatOwnerKey(owner: TracedMap): string {
+  const kind = getKind(owner)
+  const defaultNamespace = kind.startsWith('Application') ? defaultArgoNamespace : defaultFluxNamespace
+  const namespace = getStringOrEmpty(owner, metadataNamespacePath) || defaultNamespace
+  if (kind !== 'FluxInstance') return `${kind} ${namespace}/${getName(owner)}`
+  const kustomizationName = getStringOrEmpty(owner, ['spec', 'sync', 'name']) || namespace
+  return `Kustomization ${namespace}/${kustomizationName}`
+}
+
+function isSupportedKind(object: TracedMap): boolean {
+  return findFieldRoles(getKind(object)) !== undefined
+}
+
+function findFieldRoles(kind: string): InstallerObject['fieldRoles'] | undefined {
+  if (kind === 'Application' || kind === 'ApplicationSet') return argoTables[kind]
+  return Object.hasOwn(fluxTables, kind) ? fluxTables[kind] : undefined
+}
+
+function getKind(object: TracedMap): string {
+  return getStringOrEmpty(object, ['kind'])
+}
+
+function getName(object: TracedMap): string {
+  return getStringOrEmpty(object, metadataNamePath)
 }

@@ -2,65 +2,85 @@ import type { NamedFile } from './identify.ts'
 import type { ImportProblem } from './import-problems.ts'
 import type { RepositorySnapshot } from './repository-state.ts'
 
-// A "gap" is a part of a repository that we cannot read or evaluate. When two versions of a repository are
-// compared, a change in a gap has an unknown effect, and must be reported. A snapshot lists its gaps as
-// `faults`.
+// A "gap" is a part of a repository that we cannot read or evaluate. When two snapshots of a repository are
+// compared, a change in a gap has an unknown effect, and must be reported.
 
-/** A gap that a change touches. */
+/** A gap that a change touches. It exists before the change, after it, or both. */
 export interface ChangedGap {
+  /** Says which file has the gap, and why. */
   readonly fault: ImportProblem
-  /** The paths of its files that change. It is empty if the change only causes or ends the gap. */
+  /** The list is empty if the change only causes or ends the gap. */
   readonly changed: readonly string[]
-  /** Whether the old version has this gap. */
   readonly isOld: boolean
-  /** Whether the new version has it. */
   readonly isNew: boolean
 }
 
-/**
- * Identifies a gap in both versions. A file can have several unevaluated parts, but is unreadable only once,
- * whatever the message.
- */
-const formatGapKey = (
-  { file, message, isGap }: ImportProblem,
-  { getRelativePath }: RepositorySnapshot,
-): string => `${getRelativePath(file)}\n${isGap ? message : ''}`
+/** What we have collected about one gap from both snapshots. */
+interface GapRecord {
+  readonly problem: ImportProblem
+  readonly changedFilePaths: Set<string>
+  readonly snapshotsWithGap: Set<RepositorySnapshot>
+}
 
-/** A file that cannot be opened never counts as the same, because it may differ. */
-const isSameFile = (oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean =>
-  oldFile?.text === newFile?.text &&
-  oldFile?.unreadReason === newFile?.unreadReason &&
-  oldFile?.unreadReason !== 'forbidden' &&
-  oldFile?.unreadReason !== 'damaged'
-
-/** Lists the gaps that only one of two versions has, and those with a file that changes. */
+/** Lists the gaps that only one of two snapshots has, and those with a file that changes. */
 export function findChangedGaps(
   before: RepositorySnapshot,
   after: RepositorySnapshot,
 ): readonly ChangedGap[] {
-  const paths = new Set([...before.files.keys(), ...after.files.keys()])
-  const changedPaths = new Set(
-    [...paths].filter((path) => !isSameFile(before.files.get(path), after.files.get(path))),
-  )
-  const gaps = new Map<
-    string,
-    { fault: ImportProblem; changed: Set<string>; sides: Set<RepositorySnapshot> }
-  >()
-  for (const version of [after, before])
-    for (const fault of version.faults) {
-      const key = formatGapKey(fault, version)
-      const gap = gaps.get(key) ?? { fault, changed: new Set(), sides: new Set() }
-      gaps.set(key, gap)
-      gap.sides.add(version)
-      for (const path of [fault.file, ...(fault.affectedFiles ?? [])].map(version.getRelativePath))
-        if (changedPaths.has(path)) gap.changed.add(path)
+  const changedGaps: ChangedGap[] = []
+  for (const { problem, changedFilePaths, snapshotsWithGap } of collectGaps(before, after)) {
+    const isInOneSnapshot = snapshotsWithGap.size === 1
+    if (!isInOneSnapshot && changedFilePaths.size === 0) continue
+    changedGaps.push({
+      fault: problem,
+      changed: [...changedFilePaths],
+      isOld: snapshotsWithGap.has(before),
+      isNew: snapshotsWithGap.has(after),
+    })
+  }
+  return changedGaps
+}
+
+function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): readonly GapRecord[] {
+  const allChangedPaths = findChangedFilePaths(before, after)
+  const gapsByKey = new Map<string, GapRecord>()
+  // The new snapshot goes first, so that a gap in both snapshots is described as it is after the change.
+  for (const snapshot of [after, before]) {
+    for (const problem of snapshot.faults) {
+      const key = formatGapKey(problem, snapshot)
+      const gap = gapsByKey.get(key) ?? { problem, changedFilePaths: new Set(), snapshotsWithGap: new Set() }
+      gapsByKey.set(key, gap)
+      gap.snapshotsWithGap.add(snapshot)
+      for (const file of [problem.file, ...(problem.affectedFiles ?? [])]) {
+        const filePath = snapshot.getRelativePath(file)
+        if (allChangedPaths.has(filePath)) gap.changedFilePaths.add(filePath)
+      }
     }
-  return [...gaps.values()]
-    .filter(({ changed, sides }) => changed.size > 0 || sides.size === 1)
-    .map(({ fault, changed, sides }) => ({
-      fault,
-      changed: [...changed],
-      isOld: sides.has(before),
-      isNew: sides.has(after),
-    }))
+  }
+  return [...gapsByKey.values()]
+}
+
+/**
+ * Identifies a gap in both snapshots. A file can have several unevaluated parts, which their messages tell
+ * apart. But it is unreadable only once, whatever the message.
+ */
+function formatGapKey(
+  { file, message, isGap: isUnevaluatedPart }: ImportProblem,
+  snapshot: RepositorySnapshot,
+): string {
+  return `${snapshot.getRelativePath(file)}\n${isUnevaluatedPart ? message : ''}`
+}
+
+function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnapshot): ReadonlySet<string> {
+  const allPaths = new Set([...before.files.keys(), ...after.files.keys()])
+  return new Set(
+    [...allPaths].filter((filePath) => !isSameFile(before.files.get(filePath), after.files.get(filePath))),
+  )
+}
+
+/** A file that cannot be opened never counts as the same, because it may differ. */
+function isSameFile(oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean {
+  const cannotBeOpened = oldFile?.unreadReason === 'forbidden' || oldFile?.unreadReason === 'damaged'
+  if (cannotBeOpened) return false
+  return oldFile?.text === newFile?.text && oldFile?.unreadReason === newFile?.unreadReason
 }

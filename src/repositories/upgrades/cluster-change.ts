@@ -19,9 +19,11 @@ import { formatFileLine } from '../evaluate/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import type { NamedFile } from './identify.ts'
 import type { AssessedCluster } from './assess-clusters.ts'
+import type { PlannedChange } from './describe-change.ts'
 
-// Writes the next upgrade step of the virtual clusters in the upgrade table to the user's files, and
-// describes it for a pull request.
+// Computes how the user's files change when virtual clusters take their next upgrade step, and describes such
+// a step for a pull request. Several clusters can take their chart version from the same line of a file, and
+// must then be upgraded together.
 
 /** A virtual cluster with a next step. */
 export type UpgradableCluster = AssessedCluster & { readonly nextUpgrade: NextUpgrade }
@@ -29,123 +31,153 @@ export type UpgradableCluster = AssessedCluster & { readonly nextUpgrade: NextUp
 export const isUpgradable = (cluster: AssessedCluster): cluster is UpgradableCluster =>
   cluster.nextUpgrade !== null
 
-/** Identifies the line with the version of a cluster. Returns null if no other cluster can share it. */
-function getVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
-  const place = tracedCluster && findVersionLine(tracedCluster)
-  return place ? formatFileLine(place) : null
-}
-
-/** Maps each cluster that shares its version line with others to the whole group, itself included. */
-export function groupBySharedVersion(
-  clusters: readonly AssessedCluster[],
-): ReadonlyMap<AssessedCluster, readonly AssessedCluster[]> {
-  const groups = [...groupItems(clusters, (cluster) => getVersionLineKey(cluster) ?? '')].filter(
-    ([key, group]) => key !== '' && group.length > 1,
-  )
-  return new Map(groups.flatMap(([, group]) => group.map((cluster) => [cluster, group] as const)))
-}
-
 /**
- * Checks whether we did not find what installs a cluster, and its next step needs another version than an
- * installed cluster that shares its version line. Writing both steps would block both, so this one gives way.
- */
-const conflictsWithInstalled = (
-  cluster: UpgradableCluster,
-  clusters: readonly UpgradableCluster[],
-): boolean =>
-  cluster.isInstallerFound === false &&
-  getVersionLineKey(cluster) !== null &&
-  clusters.some(
-    (other) =>
-      other.isInstallerFound !== false &&
-      other.nextUpgrade.version !== cluster.nextUpgrade.version &&
-      getVersionLineKey(other) === getVersionLineKey(cluster),
-  )
-
-const toDesiredState = ({
-  uniqueLabel,
-  importedRelease,
-  nextUpgrade,
-}: UpgradableCluster): DesiredClusterState => ({
-  label: uniqueLabel,
-  values: mergeKeepingWrittenDefaults(importedRelease.values, {
-    overrides: nextUpgrade.values,
-    catalog: nextUpgrade.to.catalog,
-  }),
-  version: nextUpgrade.version,
-})
-
-/**
- * Writes a virtual cluster's next step into the user's files. Clusters that share its version line take their
+ * Returns the files after a virtual cluster's next step. Clusters that share its version line take their
  * steps with it.
  */
 export function writeNextUpgrade(
-  files: readonly NamedFile[],
-  clusters: readonly AssessedCluster[],
-  cluster: UpgradableCluster,
+  openedFiles: readonly NamedFile[],
+  allClusters: readonly AssessedCluster[],
+  chosenCluster: UpgradableCluster,
 ): Promise<EditedFilesResult> {
-  const key = getVersionLineKey(cluster)
-  const group =
-    key === null
-      ? [cluster]
-      : clusters.filter(isUpgradable).filter((other) => getVersionLineKey(other) === key)
-  const members = group.filter(
-    (member) => member.uniqueLabel === cluster.uniqueLabel || !conflictsWithInstalled(member, group),
-  )
-  return computeEditedFiles(files, members.map(toDesiredState))
-}
-
-/** Formats the next step of a virtual cluster as Markdown for a pull request. */
-export function formatUpgradeMarkdown(
-  { name, nextUpgrade, blockers, importedRelease, versionFromComment, installerReport }: UpgradableCluster,
-  { changedFiles, blockedClusterEdits, otherChangedReleases }: EditedFilesResult,
-): string {
-  const { from, to, plan } = nextUpgrade
-  // A blocker `isElsewhere` if it is about values that we cannot read.
-  const missing = blockers.filter(({ hasUnreadableValues }) => hasUnreadableValues).map(({ text }) => text)
-  const files = changedFiles.map((file) => ({
-    ...file,
-    hasValuesFromSecret: importedRelease.hasValuesFromSecret || undefined,
-  }))
-  const notes =
-    importedRelease.hasValuesFromSecret && changedFiles.length === 0
-      ? [t`The changed lines are left out, because some values come from a Secret.`]
-      : blockedClusterEdits.flatMap(listManualInstructions).map((text) => escapeMarkdownText(text))
-  const header = versionFromComment ? [describeHeaderVersion(versionFromComment)] : []
-  return formatChangeMarkdown(
-    { name, from, to, effects: plan.effects, plan, missing, installer: installerReport },
-    files,
-    [
-      ...header,
-      ...notes,
-      ...(otherChangedReleases.length > 0
-        ? [escapeMarkdownText(describeChangedBystanders(otherChangedReleases))]
-        : []),
-    ],
-  )
+  const versionLine = findVersionLineKey(chosenCluster)
+  const clustersOnLine =
+    versionLine === null
+      ? [chosenCluster]
+      : allClusters.filter(isUpgradable).filter((cluster) => findVersionLineKey(cluster) === versionLine)
+  const clustersToUpgrade = clustersOnLine.filter((cluster) => {
+    const isChosen = cluster.uniqueLabel === chosenCluster.uniqueLabel
+    return isChosen || !mustYieldVersionLine(cluster, clustersOnLine)
+  })
+  return computeEditedFiles(openedFiles, clustersToUpgrade.map(toDesiredState))
 }
 
 /**
- * Writes all steps that need no decision. Returns the changed files, and the labels of the clusters that are
+ * Returns the files that change with all steps that need no decision, and the labels of the clusters that are
  * left out. A version that several clusters share is changed only if all of them are ready for it.
  */
 export async function writeReadyUpgrades(
-  files: readonly NamedFile[],
-  clusters: readonly AssessedCluster[],
+  openedFiles: readonly NamedFile[],
+  allClusters: readonly AssessedCluster[],
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
-  const candidates = clusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
-  const readyClusters = candidates.filter((cluster) => !conflictsWithInstalled(cluster, candidates))
+  const readyClusters = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
+  const clustersToUpgrade = readyClusters.filter((cluster) => !mustYieldVersionLine(cluster, readyClusters))
   const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
-    files,
-    readyClusters.map(toDesiredState),
+    openedFiles,
+    clustersToUpgrade.map(toDesiredState),
   )
-  const writtenLabels = new Set(readyClusters.map(({ uniqueLabel }) => uniqueLabel))
-  for (const { cluster } of blockedClusterEdits) writtenLabels.delete(cluster.uniqueLabel)
-  const leftOut = clusters.filter(
-    ({ upgradeState, uniqueLabel }) => upgradeState !== 'latest' && !writtenLabels.has(uniqueLabel),
-  )
+
+  const upgradedLabels = new Set(clustersToUpgrade.map(({ uniqueLabel }) => uniqueLabel))
+  for (const { cluster } of blockedClusterEdits) upgradedLabels.delete(cluster.uniqueLabel)
+  const outdatedClusters = allClusters.filter(({ upgradeState }) => upgradeState !== 'latest')
   return {
-    files: changedFiles.map((file) => restoreByteOrderMark(file, files)),
-    leftOut: leftOut.map(({ uniqueLabel }) => uniqueLabel),
+    files: changedFiles.map((file) => restoreByteOrderMark(file, openedFiles)),
+    leftOut: outdatedClusters
+      .map(({ uniqueLabel }) => uniqueLabel)
+      .filter((label) => !upgradedLabels.has(label)),
   }
+}
+
+/**
+ * Maps each cluster that shares its version line with others to all clusters on that line, itself included.
+ */
+export function groupBySharedVersion(
+  allClusters: readonly AssessedCluster[],
+): ReadonlyMap<AssessedCluster, readonly AssessedCluster[]> {
+  const noVersionLine = ''
+  const clustersByLine = groupItems(allClusters, (cluster) => findVersionLineKey(cluster) ?? noVersionLine)
+  const groupsByCluster = new Map<AssessedCluster, readonly AssessedCluster[]>()
+  for (const [versionLine, clustersOnLine] of clustersByLine) {
+    const isShared = versionLine !== noVersionLine && clustersOnLine.length > 1
+    if (!isShared) continue
+    for (const cluster of clustersOnLine) groupsByCluster.set(cluster, clustersOnLine)
+  }
+  return groupsByCluster
+}
+
+/** Formats the next step of a virtual cluster as Markdown for a pull request. */
+export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: EditedFilesResult): string {
+  const { from, to, plan } = cluster.nextUpgrade
+  const blockersWithUnreadableValues = cluster.blockers.filter(
+    ({ hasUnreadableValues }) => hasUnreadableValues,
+  )
+  const change: PlannedChange = {
+    name: cluster.name,
+    from,
+    to,
+    effects: plan.effects,
+    plan,
+    missing: blockersWithUnreadableValues.map(({ text }) => text),
+    installer: cluster.installerReport,
+  }
+  // The lines of a file with this flag are not shown. Its type allows only true and undefined.
+  const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
+  const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
+  return formatChangeMarkdown(change, changedFiles, listMarkdownNotes(cluster, editResult))
+}
+
+/**
+ * Lists the notes on a doubtful chart version, on edits that the user has to make, and on other releases that
+ * the edits change.
+ */
+function listMarkdownNotes(
+  { importedRelease, versionFromComment }: UpgradableCluster,
+  { changedFiles, blockedClusterEdits, otherChangedReleases }: EditedFilesResult,
+): readonly string[] {
+  const notes: string[] = []
+  if (versionFromComment) notes.push(describeHeaderVersion(versionFromComment))
+  if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
+    notes.push(t`The changed lines are left out, because some values come from a Secret.`)
+  } else {
+    const manualInstructions = blockedClusterEdits.flatMap(listManualInstructions)
+    notes.push(...manualInstructions.map((text) => escapeMarkdownText(text)))
+  }
+  if (otherChangedReleases.length > 0)
+    notes.push(escapeMarkdownText(describeChangedBystanders(otherChangedReleases)))
+  return notes
+}
+
+/**
+ * Returns the file and line with the chart version of a cluster, such as `base/release.yaml:12`. Returns null
+ * if no other cluster can share the line.
+ */
+function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
+  const location = tracedCluster && findVersionLine(tracedCluster)
+  return location ? formatFileLine(location) : null
+}
+
+/**
+ * One line cannot hold two versions, so two different steps on it would both fail. In such a conflict, a
+ * cluster for which we found no installer is left out in favour of one that is, or may be, installed.
+ */
+function mustYieldVersionLine(
+  cluster: UpgradableCluster,
+  otherClusters: readonly UpgradableCluster[],
+): boolean {
+  if (!hasNoInstaller(cluster)) return false
+  const versionLine = findVersionLineKey(cluster)
+  if (versionLine === null) return false
+  return otherClusters.some(
+    (other) =>
+      !hasNoInstaller(other) &&
+      other.nextUpgrade.version !== cluster.nextUpgrade.version &&
+      findVersionLineKey(other) === versionLine,
+  )
+}
+
+/** `isInstallerFound` can also be null, if a part that may install the cluster is not evaluated. */
+function hasNoInstaller({ isInstallerFound }: AssessedCluster): boolean {
+  return isInstallerFound === false
+}
+
+function toDesiredState({
+  uniqueLabel,
+  importedRelease,
+  nextUpgrade,
+}: UpgradableCluster): DesiredClusterState {
+  const values = mergeKeepingWrittenDefaults(importedRelease.values, {
+    overrides: nextUpgrade.values,
+    catalog: nextUpgrade.to.catalog,
+  })
+  return { label: uniqueLabel, values, version: nextUpgrade.version }
 }

@@ -5,10 +5,25 @@ import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster
 import { findTerraformInputs } from './terraform-inputs.ts'
 import type { InstallerDetails } from '../../core/config.ts'
 
+// An upgrade plan prints commands such as `helm upgrade --values …` or `kubectl apply --filename …`. This
+// file derives the details that these commands need from the user's files: the file names to use, whether
+// these files are all the inputs of the command, and whether the installer acts on its own.
+
+/** Matches a file in the `templates` folder of a Helm chart, such as `chart/templates/application.yaml`. */
+const chartTemplateFilePattern = /(?:^|\/)templates\//
+
+/** Matches the start of a placeholder: `${name}` or `{{ name }}`. */
+const anyPlaceholderPattern = /\$\{|\{\{/
+
 /**
- * Derives the facts that the commands of a plan need from the user's files: the file names to use, whether
- * these files are all that the tool's command needs, and whether the tool syncs or rolls back on its own.
- * @param files all opened files; none if only a pasted text is known
+ * Matches `${name}`, `.Values` and `.Release`, but not the `{{ name }}` that an ApplicationSet fills in by
+ * itself.
+ */
+const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
+
+/**
+ * Returns the details that the files of a virtual cluster reveal. All other details are left out.
+ * @param openedFiles empty if only a pasted text is known
  */
 export function deriveInstallerFields(
   {
@@ -16,65 +31,81 @@ export function deriveInstallerFields(
     tracedCluster,
     importedRelease,
   }: Pick<ImportedCluster, 'file' | 'tracedCluster' | 'importedRelease'>,
-  files: readonly NamedFile[] = [],
+  openedFiles: readonly NamedFile[] = [],
 ): Partial<InstallerDetails> {
-  const fileNames = tracedCluster
-    ? findTracedFileNames(tracedCluster)
-    : findSingleFileNames(file, importedRelease)
-  const hasVersionRange = importedRelease.exactChartVersion === null && importedRelease.declaredChart !== null
-  return {
-    ...fileNames,
-    ...((tracedCluster?.versionRange || hasVersionRange) && { hasVersionRange: true }),
-    ...(importedRelease.installer?.tool === 'terraform' &&
-      findTerraformInputs(fileNames.fileName ?? '', files)),
-    ...(tracedCluster?.tool === 'argo-cd' &&
-      files.length > 0 &&
-      isAppliedAsWritten(tracedCluster) && { areInputsKnown: true }),
+  let details = tracedCluster
+    ? deriveFromRepository(tracedCluster)
+    : deriveFromSingleFile(file, importedRelease)
+
+  // A file that declares a chart version, but not an exact one, has a range such as `0.34.x`.
+  const declaresInexactVersion =
+    importedRelease.declaredChart !== null && importedRelease.exactChartVersion === null
+  if (tracedCluster?.versionRange || declaresInexactVersion) details = { ...details, hasVersionRange: true }
+
+  if (importedRelease.installer?.tool === 'terraform') {
+    details = { ...details, ...findTerraformInputs(details.fileName ?? '', openedFiles) }
   }
+
+  const isArgoInOpenedFiles = tracedCluster?.tool === 'argo-cd' && openedFiles.length > 0
+  if (isArgoInOpenedFiles && isAppliedAsWritten(tracedCluster)) details = { ...details, areInputsKnown: true }
+  return details
 }
 
-function findSingleFileNames(
+function deriveFromSingleFile(
   file: NamedFile,
   { isValuesFile, installer }: ImportedCluster['importedRelease'],
 ): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
+  // The file is no values file, so a command that needs one cannot use it.
   if (!installer || getInstallerOperations(installer).takesValuesFile) return {}
   return { fileName: file.name }
 }
 
-function findTracedFileNames(traced: TracedClusterWithFiles): Partial<InstallerDetails> {
-  const getFileName = (path: string): string => traced.getFile(path).name
-  // `chain` lists the Flux and Argo CD objects that install it, the nearest first. `origin` is the file in
-  // which the installation starts.
-  const [nearestOwner] = traced.gitOpsOwners ?? []
-  const fileName = getFileName(traced.gitOpsOwners?.at(-1)?.file ?? traced.comparisonKey ?? traced.file)
-  if (nearestOwner) return { fileName, ...(isAutomatic(nearestOwner) && { isAutomatic: true }) }
+function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<InstallerDetails> {
+  const getFileName = (filePath: string): string => cluster.getFile(filePath).name
+  const fileName = getFileName(findStartingFilePath(cluster))
+  const [nearestOwner] = cluster.gitOpsOwners ?? []
+  if (nearestOwner)
+    return syncsOrRollsBackAutomatically(nearestOwner) ? { fileName, isAutomatic: true } : { fileName }
   // Kustomize renders the chart, so no single file is applied.
-  if (traced.installerObject?.isRendered) return {}
-  if (!getInstallerOperations(traced).takesValuesFile) return { fileName }
-  return traced.commandValuesFiles && !traced.hasUnknownInputs
-    ? { valuesFiles: traced.commandValuesFiles.map(getFileName) }
-    : { areInputsKnown: false }
+  if (cluster.installerObject?.isRendered) return {}
+  if (!getInstallerOperations(cluster).takesValuesFile) return { fileName }
+  if (!cluster.commandValuesFiles || cluster.hasUnknownInputs) return { areInputsKnown: false }
+  return { valuesFiles: cluster.commandValuesFiles.map(getFileName) }
+}
+
+/**
+ * Returns the file in which the installation starts: that of the outermost Flux or Argo CD object, or else
+ * the script or module.
+ */
+function findStartingFilePath({ gitOpsOwners, comparisonKey, file }: TracedClusterWithFiles): string {
+  const outermostOwner = gitOpsOwners?.at(-1)
+  if (outermostOwner) return outermostOwner.file
+  // For a script or module, the comparison key is the path of its file.
+  return comparisonKey ?? file
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
-function isAutomatic({ fields }: GitOpsOwner): boolean {
+function syncsOrRollsBackAutomatically({ fields }: GitOpsOwner): boolean {
   if (fields.text('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false') return false
   return fields.has('spec', 'syncPolicy', 'automated') || fields.has('spec', 'upgrade', 'remediation')
 }
 
 /**
- * Checks whether `kubectl apply` of one file gives the topmost object as it runs: no kustomization lists the
- * file, nothing fills it in, and it has its namespace. The origin also differs from the file if Argo CD runs
- * in another cluster than the host, for which we know no kubectl context.
+ * Checks whether the outermost Argo CD object can be updated with a plain `kubectl apply` of its file,
+ * because no other tool changes that file on its way to the cluster.
  */
 function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
-  const topOwner = gitOpsOwners?.at(-1)
-  if (!topOwner || comparisonKey !== topOwner.file || !topOwner.fields.has('metadata', 'namespace'))
-    return false
-  const { name, text } = getFile(topOwner.file)
-  // An ApplicationSet has `{{…}}` templates of its own, so only Helm's `.Values` and `.Release` count there,
-  // besides `${…}`.
-  const templatePattern = topOwner.kind === 'ApplicationSet' ? /\$\{|\.(?:Values|Release)\b/ : /\$\{|\{\{/
-  return !/(?:^|\/)templates\//.test(name) && !templatePattern.test(text)
+  const outermostOwner = gitOpsOwners?.at(-1)
+  if (!outermostOwner) return false
+  // The comparison key differs from the file if a kustomization lists the file. It also differs if Argo CD
+  // runs in another cluster than the host, for which we know no kubectl context.
+  if (comparisonKey !== outermostOwner.file) return false
+  if (!outermostOwner.fields.has('metadata', 'namespace')) return false
+
+  const { name, text } = getFile(outermostOwner.file)
+  if (chartTemplateFilePattern.test(name)) return false
+  const placeholderPattern =
+    outermostOwner.kind === 'ApplicationSet' ? variableOrHelmPlaceholderPattern : anyPlaceholderPattern
+  return !placeholderPattern.test(text)
 }

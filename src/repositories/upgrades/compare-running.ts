@@ -5,6 +5,7 @@ import { readInput } from '../../core/exchange/import/index.ts'
 import { formatInlineCommand } from '../../core/text/shell/command.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { isLiveClusterOutput } from './identity.ts'
+import type { ImportedCluster } from './imported-cluster.ts'
 import { createUniqueLabels } from './labels.ts'
 import {
   type AssessedCluster,
@@ -14,7 +15,8 @@ import {
 } from './assess-clusters.ts'
 
 // Compares the virtual clusters in the user's files with those that run in the host cluster, because an
-// upgrade must start from the version that runs, and needs a healthy virtual cluster.
+// upgrade must start from the version that runs, and needs a healthy virtual cluster. Texts for users call
+// these files "Git".
 //
 // We learn what runs in two ways. The host facts, which are read from the output of kubectl, have the version
 // and health of each virtual cluster. A "live dump" is saved output of kubectl or Helm among the opened
@@ -31,9 +33,13 @@ export const printReleaseSecretsCommand = formatInlineCommand(
   ['--output', 'yaml'],
 )
 
+/** Stands in for the file of a cluster that runs, but that no file installs. */
+const missingFileName = ''
+
 /**
- * Lists the virtual clusters of the files, followed by those that run but are in no file. Sets the `health`
- * and `difference` of each, and blocks its upgrade if it is down or runs another version than its file has.
+ * Lists the virtual clusters of the files, followed by those that run but are in no file. Sets the
+ * `runningHealth` and `driftDescription` of each, and blocks its upgrade if it is down or runs another
+ * version than its file has.
  * @param clustersInFiles null if no files were read
  */
 export async function compareWithRunningClusters(
@@ -41,34 +47,31 @@ export async function compareWithRunningClusters(
   facts: HostFacts | null,
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  let clusters = clustersInFiles ?? []
-  if (clusters.some(isLiveDump)) clusters = assignUniqueLabels(await mergeLiveDumps(clusters, options))
+  let clustersWithFiles = clustersInFiles ?? []
+  if (clustersWithFiles.some(isLiveDump))
+    clustersWithFiles = assignUniqueLabels(await mergeLiveDumps(clustersWithFiles, options))
 
-  const running = facts?.virtualClusters
-  if (!facts || !running)
-    return clusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
+  const runningClusters = facts?.virtualClusters
+  if (!facts || !runningClusters) {
+    return clustersWithFiles.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
+  }
 
-  // The version that runs overrides the one in a header comment. The files may have been assessed before the
-  // facts were known, so such clusters are assessed again.
-  const reassessedClusters = await Promise.all(
-    clusters.map(async (cluster) =>
-      cluster.versionFromComment ? assessCluster(cluster, { ...options, runningClusters: running }) : cluster,
-    ),
-  )
-  const clustersWithoutFiles = await assessClustersWithoutFiles(running, clusters, options)
-
-  return assignUniqueLabels([...reassessedClusters, ...clustersWithoutFiles]).map((cluster) => {
-    if (isSpareCopy(cluster, clusters)) return cluster
-    const runningCluster = findRunningCluster(running, cluster)
+  const allClusters = assignUniqueLabels([
+    ...(await reassessCommentVersions(clustersWithFiles, { ...options, runningClusters })),
+    ...(await assessClustersWithoutFiles(runningClusters, clustersWithFiles, options)),
+  ])
+  const wereFilesRead = clustersInFiles !== null
+  return allClusters.map((cluster) => {
+    if (isUnusedCopy(cluster, clustersWithFiles)) return cluster
+    const runningCluster = findRunningCluster(runningClusters, cluster)
     if (!runningCluster)
       return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
-    const noFailedNodes = new Set<string>()
-    const health =
-      predictRunningOutcomes({ ...facts, virtualClusters: [runningCluster] }, noFailedNodes)?.[0] ?? null
+    const runningVersion = runningCluster.chart
+    const runningHealth = getCurrentHealth(runningCluster, facts)
     return {
-      ...blockUnsafeUpgrade(markAsRunning(cluster), runningCluster.chart, health),
-      runningHealth: health,
-      driftDescription: describeDifference(cluster, runningCluster.chart, clustersInFiles !== null),
+      ...blockUnsafeUpgrade(assumeInstallerExists(cluster), runningVersion, runningHealth),
+      runningHealth,
+      driftDescription: describeDrift(cluster, runningVersion, wereFilesRead),
     }
   })
 }
@@ -80,67 +83,107 @@ export async function compareWithRunningClusters(
 export const describeRunningState = ({ runningHealth, driftDescription }: AssessedCluster): string | null =>
   [runningHealth?.text, driftDescription].filter(Boolean).join('; ') || null
 
-const isLiveDump = ({ importedRelease, tracedCluster }: AssessedCluster): boolean =>
-  tracedCluster === null && isLiveClusterOutput(importedRelease)
+/**
+ * The version that runs overrides the one in a header comment. The files may have been assessed before the
+ * host facts were known, so such clusters are assessed again.
+ */
+function reassessCommentVersions(
+  clusters: readonly AssessedCluster[],
+  options: AssessmentOptions,
+): Promise<readonly AssessedCluster[]> {
+  return Promise.all(
+    clusters.map(async (cluster) => (cluster.versionFromComment ? assessCluster(cluster, options) : cluster)),
+  )
+}
+
+/** The current health is what the simulation of node failures predicts if no further node fails. */
+function getCurrentHealth(
+  runningCluster: RunningVirtualCluster,
+  facts: HostFacts,
+): NonNullable<AssessedCluster['runningHealth']> | null {
+  const noFailedNodes = new Set<string>()
+  const outcomes = predictRunningOutcomes({ ...facts, virtualClusters: [runningCluster] }, noFailedNodes)
+  return outcomes?.[0] ?? null
+}
+
+function isLiveDump({ importedRelease, tracedCluster }: AssessedCluster): boolean {
+  return tracedCluster === null && isLiveClusterOutput(importedRelease)
+}
+
+/** `isInstallerFound` can also be null, which means that we do not know. */
+function hasNoInstaller({ isInstallerFound }: AssessedCluster): boolean {
+  return isInstallerFound === false
+}
 
 /**
- * Checks whether we did not find what installs a cluster, while the repository does install another of the
- * same name and namespace. What runs under that name says nothing about such a copy.
+ * An unused copy has no installer, while the files do install another cluster of the same name and namespace.
+ * What runs under that name is the other cluster.
  */
-const isSpareCopy = (cluster: AssessedCluster, clusters: readonly AssessedCluster[]): boolean =>
-  cluster.isInstallerFound === false &&
-  clusters.some(
+function isUnusedCopy(cluster: AssessedCluster, clusters: readonly AssessedCluster[]): boolean {
+  if (!hasNoInstaller(cluster)) return false
+  const mayHaveSameNamespace = ({ namespace }: AssessedCluster): boolean =>
+    cluster.namespace === null || namespace === null || namespace === cluster.namespace
+  return clusters.some(
     (other) =>
-      other.isInstallerFound !== false &&
+      !hasNoInstaller(other) &&
       !isLiveDump(other) &&
       other.name === cluster.name &&
-      (cluster.namespace === null || other.namespace === null || other.namespace === cluster.namespace),
+      mayHaveSameNamespace(other),
   )
+}
 
-/** A cluster that runs is no leftover, although it remains unknown whether these files install it. */
-const markAsRunning = (cluster: AssessedCluster): AssessedCluster =>
-  cluster.isInstallerFound === false ? { ...cluster, isInstallerFound: null } : cluster
+/**
+ * Something has installed a cluster that runs. If we found no installer, that finding therefore becomes
+ * "unknown".
+ */
+function assumeInstallerExists(cluster: AssessedCluster): AssessedCluster {
+  return hasNoInstaller(cluster) ? { ...cluster, isInstallerFound: null } : cluster
+}
 
-/** Merges each cluster from Git with its live dump, so that it is listed only once. */
+/** Merges each cluster of the files with its live dump, so that it is listed only once. */
 async function mergeLiveDumps(
   clusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  const spareCopies = clusters.filter((cluster) => isSpareCopy(cluster, clusters))
-  const candidates = clusters.filter((cluster) => !spareCopies.includes(cluster))
+  const unusedCopies = clusters.filter((cluster) => isUnusedCopy(cluster, clusters))
+  const candidates = clusters.filter((cluster) => !unusedCopies.includes(cluster))
   const clustersByName = groupItems(candidates, ({ name }) => name)
   const mergedClusters: AssessedCluster[] = []
   for (const cluster of candidates) {
     const counterpart = findCounterpart(cluster, clustersByName.get(cluster.name) ?? [])
-    // The cluster from Git is listed in place of its dump.
+    // The cluster of the files is listed in place of its dump.
     if (counterpart && isLiveDump(cluster)) continue
 
     const runningVersion = counterpart?.version
     if (!runningVersion) {
       mergedClusters.push(cluster)
     } else if (cluster.version === null || cluster.versionFromComment) {
-      // Git has no reliable version, so the upgrade is planned from that of the dump.
+      // The files have no reliable version, so the upgrade is planned from that of the dump.
       mergedClusters.push(
-        await assessCluster(markAsRunning(cluster), { ...options, fallbackChartVersion: runningVersion }),
+        await assessCluster(assumeInstallerExists(cluster), {
+          ...options,
+          fallbackChartVersion: runningVersion,
+        }),
       )
     } else {
-      mergedClusters.push(blockUnsafeUpgrade(markAsRunning(cluster), runningVersion, null))
+      const unknownHealth = null
+      mergedClusters.push(blockUnsafeUpgrade(assumeInstallerExists(cluster), runningVersion, unknownHealth))
     }
   }
-  return [...mergedClusters, ...spareCopies]
+  return [...mergedClusters, ...unusedCopies]
 }
 
 /**
- * Finds the live dump of a cluster from Git, or the cluster from Git for a live dump. If no third cluster has
- * the same name, their namespaces need not match.
- * @param namesakes all clusters with the name of `cluster`, including itself
+ * Finds the live dump for a cluster of the files, or the other way round. If no third cluster has the same
+ * name, their namespaces need not match.
+ * @param sameNamedClusters all clusters with the name of `cluster`, including itself
  */
 function findCounterpart(
   cluster: AssessedCluster,
-  namesakes: readonly AssessedCluster[],
+  sameNamedClusters: readonly AssessedCluster[],
 ): AssessedCluster | undefined {
-  const candidates = namesakes.filter((namesake) => isLiveDump(namesake) !== isLiveDump(cluster))
-  if (namesakes.length === 2) return candidates[0]
+  const candidates = sameNamedClusters.filter((other) => isLiveDump(other) !== isLiveDump(cluster))
+  if (sameNamedClusters.length === 2) return candidates[0]
   return candidates.find(({ namespace }) => namespace === cluster.namespace)
 }
 
@@ -166,14 +209,14 @@ function runsOtherVersion({ version }: AssessedCluster, runningVersion: string |
   return runningVersion !== version && !runningVersion.startsWith(`${version}.`)
 }
 
-/** Describes how a running virtual cluster differs from Git, or returns null if it does not. */
-function describeDifference(
+/** Describes how a running virtual cluster differs from its file, or returns null if it does not. */
+function describeDrift(
   cluster: AssessedCluster,
   runningVersion: string | null,
   wereFilesRead: boolean,
 ): string | null {
-  const isInGit = cluster.file.name !== ''
-  if (!isInGit) return wereFilesRead ? t`runs, but is not in Git` : null
+  const hasFile = cluster.file.name !== missingFileName
+  if (!hasFile) return wereFilesRead ? t`runs, but is not in Git` : null
   if (!runsOtherVersion(cluster, runningVersion)) return null
   return t`runs ${runningVersion ?? ''}, Git says ${cluster.version ?? ''}`
 }
@@ -188,9 +231,9 @@ function blockUnsafeUpgrade(
   health: AssessedCluster['runningHealth'],
 ): AssessedCluster {
   if (health?.state === 'down')
-    return addBlocker(cluster, t`Not running`, t`${health.text}. Repair or start it before an upgrade.`)
+    return blockUpgrade(cluster, t`Not running`, t`${health.text}. Repair or start it before an upgrade.`)
   if (runsOtherVersion(cluster, runningVersion))
-    return addBlocker(
+    return blockUpgrade(
       cluster,
       t`${runningVersion ?? ''} runs instead`,
       t`The file has ${cluster.version ?? ''}, but ${runningVersion ?? ''} runs. Plan the next step from the version that runs.`,
@@ -199,52 +242,51 @@ function blockUnsafeUpgrade(
 }
 
 /** Adds a blocker that the user has to resolve, and removes the next upgrade step. */
-function addBlocker(cluster: AssessedCluster, title: string, text: string): AssessedCluster {
+function blockUpgrade(cluster: AssessedCluster, title: string, text: string): AssessedCluster {
   const blockers = [...cluster.blockers, { title, text, needsDecision: true }]
   return { ...cluster, upgradeState: 'blocked', blockers, nextUpgrade: null, needsDecision: true }
 }
 
-/**
- * Finds the next safe upgrade of each running virtual cluster that no file installs. Such a cluster gets a
- * file with an empty name.
- */
+/** Finds the next safe upgrade of each running virtual cluster that no file installs. */
 async function assessClustersWithoutFiles(
   runningClusters: readonly RunningVirtualCluster[],
-  clustersInFiles: readonly AssessedCluster[],
+  clustersWithFiles: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
   const runningWithFiles = new Set(
-    clustersInFiles.map((cluster) => findRunningCluster(runningClusters, cluster)),
+    clustersWithFiles.map((cluster) => findRunningCluster(runningClusters, cluster)),
   )
-  const clusters: AssessedCluster[] = []
+  const assessedClusters: AssessedCluster[] = []
   for (const runningCluster of runningClusters) {
     if (runningWithFiles.has(runningCluster)) continue
-    // The host facts reveal only two of its values: the distribution and the backing store.
-    const valuesText = JSON.stringify({
-      controlPlane: {
-        distro: { [runningCluster.distro ?? 'k8s']: { enabled: true } },
-        ...(runningCluster.etcd && { backingStore: { etcd: { deploy: { enabled: true } } } }),
-      },
-    })
-    const importedValues = await readInput(valuesText, {})
-    if (!importedValues.ok) continue
-    const { name, namespace } = runningCluster
-    const installer = { tool: runningCluster.installer ?? ('helm' as const) }
-    const file = { name: '', text: '', encoding: null }
-    const input = { ...importedValues, exactChartVersion: null, release: { name, namespace }, installer }
-    clusters.push(
-      await assessCluster(
-        {
-          file,
-          importedRelease: input,
-          releaseIdInFile: null,
-          tracedCluster: null,
-          uniqueLabel: name,
-          isInstallerFound: true,
-        },
-        { ...options, fallbackChartVersion: runningCluster.chart ?? undefined },
-      ),
-    )
+    const importedCluster = await importRunningCluster(runningCluster)
+    if (!importedCluster) continue
+    const fallbackChartVersion = runningCluster.chart ?? undefined
+    assessedClusters.push(await assessCluster(importedCluster, { ...options, fallbackChartVersion }))
   }
-  return clusters
+  return assessedClusters
+}
+
+/**
+ * Describes a running cluster as if a file installed it. The host facts reveal only two of its values: the
+ * distribution and the backing store.
+ */
+async function importRunningCluster(runningCluster: RunningVirtualCluster): Promise<ImportedCluster | null> {
+  const distro = { [runningCluster.distro ?? 'k8s']: { enabled: true } }
+  const hasDeployedEtcd = Boolean(runningCluster.etcd)
+  const controlPlane = hasDeployedEtcd
+    ? { distro, backingStore: { etcd: { deploy: { enabled: true } } } }
+    : { distro }
+  const importResult = await readInput(JSON.stringify({ controlPlane }), {})
+  if (!importResult.ok) return null
+  const { name, namespace } = runningCluster
+  const installer = { tool: runningCluster.installer ?? ('helm' as const) }
+  return {
+    file: { name: missingFileName, text: '', encoding: null },
+    importedRelease: { ...importResult, exactChartVersion: null, release: { name, namespace }, installer },
+    releaseIdInFile: null,
+    tracedCluster: null,
+    uniqueLabel: name,
+    isInstallerFound: true,
+  }
 }

@@ -16,7 +16,7 @@ import {
   hasUnknownOrHarmfulChange,
 } from '../fields/installer-report.ts'
 
-// Words the title and the notes for a change of a virtual cluster, for the reports of `plan`.
+// Writes the title and the notes for a change of a virtual cluster, for the reports of the `plan` command.
 
 /** A change of a running virtual cluster, with its effects and plan. */
 export interface PlannedChange {
@@ -40,50 +40,55 @@ function formatVersions({ from, to }: PlannedChange): string {
 }
 
 /**
- * Formats the name, versions and worst effect in one line. If some values are missing, only a harmful effect
- * is certain.
+ * Formats the name, versions and worst effect in one line, such as `shop, 0.33.1 to 0.34.0: … (1 condition)`.
  */
 export function formatChangeTitle(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
-  const { name, from, to, effects, missing, installer } = change
-  // The group `take-back` has changes that cause damage, and `refused` those that are rejected.
-  const hasDamage = rows.some(({ group }) => group === 'take-back' || group === 'refused')
-  const valuesTitle =
-    missing.length > 0 && !hasDamage
-      ? t`The effect cannot be determined from these files`
-      : buildChangeHeadline(rows, effects, countUpgrades(from, to, effects)).title
-  const title = `${name}, ${formatVersions(change)}: ${findInstallerHeadline(installer, hasDamage) ?? valuesTitle}`
+  const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, rows)}`
+  // A condition is something that the host cluster must provide before the change.
   const conditionCount = change.plan.newHostChecks.length
   if (conditionCount === 0) return title
   return conditionCount === 1 ? t`${title} (1 condition)` : t`${title} (${conditionCount} conditions)`
 }
 
-/**
- * Returns the note for a group of changed settings with the same effect. It does not claim that nothing
- * restarts if values are missing or the installer may do more.
- */
-export function formatGroupNote(
-  group: EffectGroup,
-  { from, to, effects, missing, installer, plan }: PlannedChange,
+function describeWorstEffect(
+  { from, to, effects, missing, installer }: PlannedChange,
+  rows: readonly ChangedValueRow[],
 ): string {
-  const note = formatEffectGroupNote(
-    group,
-    missing.length > 0 || hasUnknownOrHarmfulChange(installer)
-      ? effects.filter(({ name }) => name !== 'no-restart')
-      : effects,
-  )
-  if (group !== 'restarts') return note
+  // The user should take back a setting that causes damage.
+  const isDamagingOrRefused = rows.some(({ group }) => group === 'take-back' || group === 'refused')
+  const installerHeadline = findInstallerHeadline(installer, isDamagingOrRefused)
+  if (installerHeadline !== null) return installerHeadline
+  // If we cannot read some of the values, only damage or a refusal is certain.
+  if (missing.length > 0 && !isDamagingOrRefused) return t`The effect cannot be determined from these files`
+  return buildChangeHeadline(rows, effects, countUpgrades(from, to, effects)).title
+}
+
+/** Returns the note for a group of changed settings with the same effect. The note may be empty. */
+export function formatGroupNote(group: EffectGroup, change: PlannedChange): string {
+  const effectNote = formatEffectGroupNote(group, listCertainEffects(change))
+  if (group !== 'restarts') return effectNote
+
+  const sentences = effectNote === '' ? [] : [effectNote, ...describeRepetition(effectNote, change)]
+  if (change.plan.newHostChecks.length > 0) sentences.push(t`This requires the conditions in the plan.`)
+  return sentences.join(' ')
+}
+
+/** We do not promise that nothing restarts if we cannot read some values, or if the installer may do more. */
+function listCertainEffects({ effects, missing, installer }: PlannedChange): readonly ChangeEffect[] {
+  const mayHaveOtherEffects = missing.length > 0 || hasUnknownOrHarmfulChange(installer)
+  return mayHaveOtherEffects ? effects.filter(({ name }) => name !== 'no-restart') : effects
+}
+
+/** Returns a sentence on how often a restart happens, unless the change takes a single upgrade. */
+function describeRepetition(restartNote: string, { from, to, effects }: PlannedChange): readonly string[] {
   const upgradeCount = countUpgrades(from, to, effects)
-  const sentences = [note]
-  if (note !== '' && upgradeCount !== 1) {
-    const isAboutEtcd = effects.some(
-      ({ name, affectedComponent }) => affectedComponent === 'etcd' && summariseEffect(name) === note,
-    )
-    sentences.push(
-      isAboutEtcd
-        ? t`This applies to each upgrade that changes etcd.`
-        : t`This applies to each of the ${upgradeCount} upgrades.`,
-    )
-  }
-  if (plan.newHostChecks.length > 0) sentences.push(t`This requires the conditions in the plan.`)
-  return sentences.join(' ').trimStart()
+  if (upgradeCount === 1) return []
+  // The note is the summary of one of the effects. Only its text shows which one.
+  const etcdEffects = effects.filter(({ affectedComponent }) => affectedComponent === 'etcd')
+  const isAboutEtcd = etcdEffects.some(({ name }) => summariseEffect(name) === restartNote)
+  return [
+    isAboutEtcd
+      ? t`This applies to each upgrade that changes etcd.`
+      : t`This applies to each of the ${upgradeCount} upgrades.`,
+  ]
 }

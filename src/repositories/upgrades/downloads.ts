@@ -21,10 +21,10 @@ import {
   type TracedString,
 } from '../evaluate/traced.ts'
 
-// Recognises the files that a user has downloaded from this wizard and committed, if the download had
-// secrets. The part that installs the virtual clusters is then kept out of Git, so no installer leads to
-// them. We find them by a comment in the values file, which lists the settings that were moved to a private
-// file.
+// Finds the virtual clusters in files that a user has downloaded from this wizard and committed. If a
+// download has secrets, its installer is in a private folder that stays out of Git, so the normal evaluation
+// misses its clusters. We recognise the values file of such a download by a comment, which lists the secret
+// settings.
 //
 // Such a download has one of two layouts:
 // - For one virtual cluster: a values file, and beside it a second values file with the secrets.
@@ -39,19 +39,26 @@ export function addDownloadedClusters(
   const usedPaths = new Set(
     [...repository.clusters, ...repository.unreferencedClusters].flatMap(listClusterFilePaths),
   )
-  const downloadedClusters = [...textsByPath]
-    .filter(([path, text]) => !usedPaths.has(path) && listsPrivateSettings(text))
-    .flatMap(([valuesPath]) => traceDownload(valuesPath, textsByPath, usedPaths))
+  const valuesPaths = [...textsByPath]
+    .filter(([path, text]) => !usedPaths.has(path) && hasSecretSettingsComment(text))
+    .map(([path]) => path)
+  const downloadedClusters = valuesPaths.flatMap((valuesPath) =>
+    traceDownload(valuesPath, textsByPath, usedPaths),
+  )
   const downloadedPaths = new Set(downloadedClusters.flatMap(listClusterFilePaths))
   return {
     ...repository,
     clusters: [...repository.clusters, ...downloadedClusters],
-    // A file that is covered is not imported again on its own.
+    // A fully evaluated file is not imported again on its own.
     isFileFullyEvaluated: (path) => downloadedPaths.has(path) || repository.isFileFullyEvaluated(path),
   }
 }
 
-const listsPrivateSettings = (text: string): boolean => readPrivateSettingPaths(text, {}).length > 0
+function hasSecretSettingsComment(text: string): boolean {
+  // Settings that these values contain would be left out of the list.
+  const noValues = {}
+  return readPrivateSettingPaths(text, noValues).length > 0
+}
 
 /** Returns the virtual clusters of the download whose values file is at `valuesPath`. */
 function traceDownload(
@@ -62,23 +69,30 @@ function traceDownload(
   const values = readYamlMap(valuesPath, textsByPath)
   if (!values) return []
 
-  const fleetFolder = toNormalizedPath(valuesPath, '../clusters')
-  const parameterPaths = [...textsByPath.keys()].filter((path) => getFolderPath(path) === fleetFolder)
+  const downloadFolder = getFolderPath(valuesPath)
+  const clustersFolder = toNormalizedPath(downloadFolder, 'clusters')
+  const parameterPaths = [...textsByPath.keys()].filter((path) => getFolderPath(path) === clustersFolder)
   const isFleet = parameterPaths.length > 0
-  if (isFleet)
-    return parameterPaths
-      .filter((path) => !usedPaths.has(path))
-      .flatMap((path) => readYamlMap(path, textsByPath) ?? [])
-      .flatMap((parameters) => traceFleetCluster(values, parameters) ?? [])
+  if (isFleet) {
+    const unusedPaths = parameterPaths.filter((path) => !usedPaths.has(path))
+    const parameterMaps = unusedPaths
+      .map((path) => readYamlMap(path, textsByPath))
+      .filter((parameters) => parameters !== null)
+    return parameterMaps
+      .map((parameters) => traceFleetCluster(values, parameters))
+      .filter((cluster) => cluster !== null)
+  }
 
-  const secretValues = readYamlMap(toNormalizedPath(valuesPath, '..', secretValuesFile), textsByPath)
-  const cluster = secretValues && traceSingleCluster(textsByPath.get(valuesPath) ?? '', values, secretValues)
+  const secretValues = readYamlMap(toNormalizedPath(downloadFolder, secretValuesFile), textsByPath)
+  if (!secretValues) return []
+  const valuesText = textsByPath.get(valuesPath) ?? ''
+  const cluster = traceSingleCluster(valuesText, values, secretValues)
   return cluster ? [cluster] : []
 }
 
 /**
- * Reads a file as "traced" YAML, in which each value has its file path and line in `at`. Returns null if the
- * file is missing or invalid.
+ * Reads a file as traced YAML, in which each value knows its file and line. Returns null if the file is
+ * missing or invalid.
  */
 function readYamlMap(path: string, textsByPath: ReadonlyMap<string, string>): TracedMap | null {
   const text = textsByPath.get(path)
@@ -88,11 +102,9 @@ function readYamlMap(path: string, textsByPath: ReadonlyMap<string, string>): Tr
   return result.documents.find(isTracedMap) ?? createTracedMap({ file: path, line: 1 })
 }
 
-const createTracedText = (value: string, at: FileLine): TracedString => ({
-  kind: 'scalar',
-  value,
-  location: at,
-})
+function createTracedString(value: string, location: FileLine): TracedString {
+  return { kind: 'scalar', value, location }
+}
 
 /** Takes the name, namespace and version from the header comment of the values file. */
 function traceSingleCluster(
@@ -103,13 +115,14 @@ function traceSingleCluster(
   const header = readFileHeader(valuesText)
   if (!header) return null
   const valuesPath = values.location.file
-  const headerIndex = valuesText.split('\n').findIndex((line) => line.includes(` ${header.version}`))
-  const headerLine = { file: valuesPath, line: headerIndex + 1 }
+  // The parsed header has no line number, so we take the first line that mentions its version.
+  const headerLineIndex = valuesText.split('\n').findIndex((line) => line.includes(` ${header.version}`))
+  const headerLine = { file: valuesPath, line: headerLineIndex + 1 }
   return {
     tool: 'helm',
-    name: createTracedText(header.name, headerLine),
-    namespace: createTracedText(header.namespace, headerLine),
-    ...toVersionOrRangeFields(createTracedText(header.version, headerLine)),
+    name: createTracedString(header.name, headerLine),
+    namespace: createTracedString(header.namespace, headerLine),
+    ...toVersionOrRangeFields(createTracedString(header.version, headerLine)),
     isVersionFromHeader: true,
     values: mergeTraced(values, secretValues),
     commandValuesFiles: [valuesPath, secretValues.location.file],
@@ -133,13 +146,12 @@ function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): Trac
   return {
     tool: 'argo-cd',
     // No line has the name or the namespace, so both point to the line of the version.
-    name: createTracedText(name, version.location),
-    namespace: createTracedText(toFleetNamespace(name), version.location),
+    name: createTracedString(name, version.location),
+    namespace: createTracedString(toFleetNamespace(name), version.location),
     ...toVersionOrRangeFields(version),
     values: mergeTraced(sharedValues, overrides),
     commandValuesFiles: [sharedValues.location.file],
-    // The secret values are in the ApplicationSet, of which Git has no copy, not even an encrypted ("sealed")
-    // one.
+    // The secret values are in the ApplicationSet, of which Git has no copy, not even an encrypted one.
     unreadableValues: [{ name: applicationSetPath, encryptedText: null }],
     installerObject: {
       name: toFleetNamespace(name),

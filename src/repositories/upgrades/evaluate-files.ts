@@ -45,13 +45,18 @@ export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles 
   }
 }
 
-const hasText = ({ encoding }: NamedFile): boolean => encoding !== null
+/** A file that we have not read, such as a link or one that is too large, has no encoding. */
+function hasText({ encoding }: NamedFile): boolean {
+  return encoding !== null
+}
 
 /** Returns the target of a symbolic link, and for any other file the reason why we have not read it. */
 function describeUnreadFile(
-  { symlinkTarget: linkTarget, unreadReason: reason = 'other-kind' }: NamedFile,
+  { symlinkTarget, unreadReason = 'other-kind' }: NamedFile,
   toPath: (fileName: string) => string,
 ): UnreadFile {
-  if (linkTarget) return { target: toPath(linkTarget) }
-  return { reason: describeUnreadReason(reason), mayBeCorrect: isBeyondLimits(reason) }
+  if (symlinkTarget) return { target: toPath(symlinkTarget) }
+  // If only our own limits keep us from reading the file, a reference to it is no mistake in the repository.
+  const isSkippedByOurLimits = isBeyondLimits(unreadReason)
+  return { reason: describeUnreadReason(unreadReason), mayBeCorrect: isSkippedByOurLimits }
 }

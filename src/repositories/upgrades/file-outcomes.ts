@@ -6,53 +6,88 @@ import type { UnlabelledCluster } from './import-file.ts'
 // Records what we did with every file about vCluster, so that a report can show that none was silently
 // skipped.
 
-/**
- * `cluster`: the file is checked as part of a virtual cluster. `alone`: it is checked by itself. `unchecked`:
- * it is not checked, for the given reason.
- */
-export type FileOutcome = {
+/** What we did with one file. The names of the fields and states appear in the JSON output. */
+export type FileOutcome = CheckedFileOutcome | UncheckedFileOutcome
+
+interface FileOutcomeBase {
   readonly file: NamedFile
-  /** We did not find what installs any of its virtual clusters. */
+  /**
+   * This is false if we found no installer for any virtual cluster that uses the file. Otherwise it is left
+   * out.
+   */
   readonly isInstalled?: false
-} & ({ readonly state: 'cluster' | 'alone' } | { readonly state: 'unchecked'; readonly reason: string })
+}
+
+interface CheckedFileOutcome extends FileOutcomeBase {
+  /**
+   * `cluster`: the file is checked together with other files, as a part of a virtual cluster. `alone`: a
+   * virtual cluster is read from this file by itself.
+   */
+  readonly state: 'cluster' | 'alone'
+}
+
+interface UncheckedFileOutcome extends FileOutcomeBase {
+  readonly state: 'unchecked'
+  readonly reason: string
+}
 
 /**
- * Lists one outcome for each file. A file that is checked counts as checked, even if it also has a fault.
- * @param valuesSourceFiles the files from which the clusters of single files take values
+ * The number of files in each state. A file without an installer is counted only under `withoutInstaller`.
+ */
+export interface FileOutcomeCounts {
+  cluster: number
+  alone: number
+  unchecked: number
+  uninstalled: number
+}
+
+/**
+ * Lists one outcome for each file. A file that is checked counts as checked, even if it also has a problem.
+ * @param valuesSourceFiles files that supply values to a cluster in another file, such as a ConfigMap for a
+ *   HelmRelease
  */
 export function listFileOutcomes(
   clusters: readonly UnlabelledCluster[],
   valuesSourceFiles: ReadonlySet<NamedFile>,
-  faults: readonly ImportProblem[],
+  importProblems: readonly ImportProblem[],
 ): readonly FileOutcome[] {
   const tracedClusters = clusters.filter(({ tracedCluster }) => tracedCluster !== null)
   const singleFileClusters = clusters.filter(({ tracedCluster }) => tracedCluster === null)
-  const installedClusters = clusters.filter(({ isInstallerFound }) => isInstallerFound !== false)
-  const installedFiles = new Set([...installedClusters.flatMap(listCheckedFiles), ...valuesSourceFiles])
+  const possiblyInstalledClusters = clusters.filter(({ isInstallerFound }) => isInstallerFound !== false)
+  const possiblyInstalledFiles = new Set([
+    ...possiblyInstalledClusters.flatMap(listCheckedFiles),
+    ...valuesSourceFiles,
+  ])
 
-  // Later entries replace earlier ones. The faults are reversed, so that the first of each file wins.
-  const outcomeByName = new Map<string, FileOutcome>()
-  const recordChecked = (file: NamedFile, state: 'cluster' | 'alone'): void => {
-    outcomeByName.set(file.name, { file, state, ...(!installedFiles.has(file) && { isInstalled: false }) })
+  // A later outcome of a file replaces an earlier one.
+  const outcomesByFileName = new Map<string, FileOutcome>()
+  const recordChecked = (file: NamedFile, state: CheckedFileOutcome['state']): void => {
+    const outcome: FileOutcome = possiblyInstalledFiles.has(file)
+      ? { file, state }
+      : { file, state, isInstalled: false }
+    outcomesByFileName.set(file.name, outcome)
   }
-  for (const { file, message } of faults.toReversed())
-    outcomeByName.set(file.name, { file, state: 'unchecked', reason: message })
+  // The problems are reversed, so that the first problem of each file wins.
+  for (const { file, message } of importProblems.toReversed()) {
+    outcomesByFileName.set(file.name, { file, state: 'unchecked', reason: message })
+  }
   for (const { file } of singleFileClusters) recordChecked(file, 'alone')
   for (const file of tracedClusters.flatMap(listCheckedFiles)) recordChecked(file, 'cluster')
   for (const file of valuesSourceFiles) recordChecked(file, 'cluster')
-  return [...outcomeByName.values()]
+  return [...outcomesByFileName.values()]
 }
 
-const listCheckedFiles = ({ file, tracedCluster }: UnlabelledCluster): readonly NamedFile[] =>
-  tracedCluster ? [...new Set(listClusterFilePaths(tracedCluster))].map(tracedCluster.getFile) : [file]
-
-/**
- * Counts the files in each state. Those for which we did not find what installs them are counted separately.
- */
-export function countFileOutcomes(
-  outcomes: readonly FileOutcome[],
-): Readonly<Record<FileOutcome['state'] | 'uninstalled', number>> {
-  const counts = { cluster: 0, alone: 0, unchecked: 0, uninstalled: 0 }
-  for (const { state, isInstalled } of outcomes) counts[isInstalled === false ? 'uninstalled' : state]++
+export function countFileOutcomes(outcomes: readonly FileOutcome[]): Readonly<FileOutcomeCounts> {
+  const counts: FileOutcomeCounts = { cluster: 0, alone: 0, unchecked: 0, uninstalled: 0 }
+  for (const { state, isInstalled } of outcomes) {
+    if (isInstalled === false) counts.uninstalled++
+    else counts[state]++
+  }
   return counts
+}
+
+function listCheckedFiles({ file, tracedCluster }: UnlabelledCluster): readonly NamedFile[] {
+  if (!tracedCluster) return [file]
+  const filePaths = new Set(listClusterFilePaths(tracedCluster))
+  return [...filePaths].map(tracedCluster.getFile)
 }

@@ -4,25 +4,26 @@ import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
 // A values file from the wizard states its chart version in a header comment. Nothing updates that comment on
 // an upgrade, so it is less reliable than a version that a tool reads.
 
-/** Removes the versions that only header comments give from the clusters of a repository. */
-export const dropHeaderVersions = (repository: RepositorySnapshot): RepositorySnapshot => ({
-  ...repository,
-  clusters: repository.clusters.map((cluster) =>
-    getHeaderVersion(cluster.importedRelease) === undefined
-      ? cluster
-      : { ...cluster, version: null, importedRelease: dropHeaderVersion(cluster.importedRelease) },
-  ),
-})
+/** Returns the repository without the chart versions that come from header comments. */
+export function dropHeaderVersions(repository: RepositorySnapshot): RepositorySnapshot {
+  const clusters = repository.clusters.map((cluster) => {
+    const isVersionFromComment = getHeaderVersion(cluster.importedRelease) !== undefined
+    if (!isVersionFromComment) return cluster
+    return { ...cluster, version: null, importedRelease: dropHeaderVersion(cluster.importedRelease) }
+  })
+  return { ...repository, clusters }
+}
 
 /**
- * Returns the new state of a virtual cluster, but with the old version if its header comment would downgrade
- * it.
+ * Returns `after`, the snapshot of a virtual cluster after a change. If its header comment states an older
+ * chart version than the cluster had before, it keeps the version that it had.
  */
 export function preventHeaderDowngrade(
   before: ReleaseSnapshot,
   after: ReleaseSnapshot | null,
 ): ReleaseSnapshot | null {
-  if (!after || before.version === null || !isHeaderBehind(after.importedRelease, before.version))
-    return after
+  if (!after || before.version === null) return after
+  const isCommentOutdated = isHeaderBehind(after.importedRelease, before.version)
+  if (!isCommentOutdated) return after
   return { ...after, version: before.version, importedRelease: dropHeaderVersion(after.importedRelease) }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { app, appSet, fluxKustomization, holder, object, release } from '../evaluate/find-clusters.fixture.ts'
-import { countFileOutcomes } from './file-outcomes.ts'
+import { countFileOutcomes, type FileOutcomeCounts } from './file-outcomes.ts'
 import type { NamedFile } from './identify.ts'
 import { importClustersInBatches } from './import-clusters.ts'
 import { assessClusters } from './assess-clusters.ts'
@@ -41,7 +41,12 @@ test('a release that nothing installs counts the same with and without a survey'
   })
   const fileOutcomes = []
   for await (const part of importClustersInBatches(files)) fileOutcomes.push(...part.fileOutcomes)
-  expect(countFileOutcomes(fileOutcomes)).toEqual({ cluster: 1, alone: 0, unchecked: 0, uninstalled: 1 })
+  expect(countFileOutcomes(fileOutcomes)).toEqual({
+    cluster: 1,
+    alone: 0,
+    unchecked: 0,
+    uninstalled: 1,
+  } satisfies FileOutcomeCounts)
   expect(countFileOutcomes((await survey(files)).fileOutcomes)).toEqual(countFileOutcomes(fileOutcomes))
 })
 

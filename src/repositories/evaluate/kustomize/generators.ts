@@ -69,7 +69,7 @@ export function generateObjects(context: KustomizationPlace, kustomization: Trac
     const newResource = runGenerator(context, generator, commonOptions)
     const [sameObjectMatch] = resourceList.select(createIdentitySelector(newResource.object))
     if (sameObjectMatch) {
-      const [position, existingResource] = sameObjectMatch
+      const { position, resource: existingResource } = sameObjectMatch
       resourceList.set(position, combineWithExisting(existingResource, newResource, generator))
     } else {
       // The object to merge or replace may be one that we could not evaluate.

@@ -1,3 +1,4 @@
+import type { Path } from '../../../core/text/json.ts'
 import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import { parseEmbeddedYaml } from '../read-traced.ts'
 import {
@@ -5,6 +6,8 @@ import {
   getTracedValue,
   setInTracedMap,
   getTracedString,
+  type TracedList,
+  type TracedMap,
   type TracedValue,
   type TracedString,
 } from '../traced.ts'
@@ -22,93 +25,135 @@ import {
 import { ResourceList } from './resource-list.ts'
 import { applyStrategicMerge } from './strategic-merge.ts'
 
+// Applies the patches of a kustomization to its objects. An entry of a kustomization contains or names one or
+// more patches. A patch that is a list is a JSON patch, and one that is a map is a strategic merge patch.
+
 /**
- * Applies the entries of a kustomization's `patches`, `patchesStrategicMerge` or `patchesJson6902` to its
- * objects.
+ * Matches a line break, a `key: value` or an opening brace, which inline YAML has and a file path has not.
  */
-export function applyPatches(site: KustomizationPlace, patches: readonly TracedValue[], build: Build): Build {
-  if (patches.length === 0) return build
-  const list = new ResourceList(site.repository, build.resources)
-  const copies: PatchedCopies = new Map()
-  for (const patch of patches)
-    for (const document of readPatchDocuments(site, patch)) {
-      const { file, line } = document.location
-      const target = getTracedValue(patch, ['target'])
-      const patchSelector = createPatchSelector(target, document)
-      if (!patchSelector || document.kind === 'scalar')
-        throw new BuildError(`${file}:${line}: a JSON patch needs a target`)
-      const matches = list.select(patchSelector)
-      // A `target` may match nothing. So may any patch if some objects are unknown (`isPartial`).
-      if (matches.length === 0 && !target && !build.hasUnknownObjects)
-        throw new BuildError(
-          `${file}:${line}: there is no ${getTracedString(document, ['kind'])?.value} ${patchSelector.name} to patch`,
-        )
-      for (const [slot, resource] of matches) list.set(slot, patchResource(resource, document, patch, copies))
-    }
-  return { ...build, resources: list.resources }
+const inlineYamlPattern = /\n|: |^\{/
+
+/** Kustomize reads YAML slightly differently from Helm. */
+const yamlDialect = 'kustomize'
+
+/** The state that all patches of one list work on. */
+interface PatchRun {
+  readonly resourceList: ResourceList
+  /**
+   * The maps and lists that JSON patches have cloned so far. Later JSON patches edit these clones in place.
+   */
+  readonly editableNodes: PatchedCopies
+  /** Whether the build has objects that we could not evaluate. */
+  readonly hasUnknownObjects: boolean
 }
 
-/** Without a `target`, a merge patch applies to the object that has its kind and name. */
-function createPatchSelector(target: TracedValue | undefined, document: TracedValue): Selector | null {
-  if (target) return parseKustomizeSelector(target, 'patch')
-  return document.kind === 'map' ? createIdentitySelector(document) : null
-}
-
-/** An entry of `patchesStrategicMerge` is a path, or the patch itself. */
-function readPatchDocuments(site: KustomizationPlace, patch: TracedValue): readonly TracedValue[] {
-  const plainEntry = getTracedString(patch, [])
-  if (plainEntry) {
-    // Unlike a path, YAML has a line break, a `key: value` or an opening brace.
-    const isInlinePatch = /\n|: |^\{/.test(plainEntry.value)
-    return isInlinePatch ? parsePatchText(plainEntry) : readPatchFile(site, plainEntry)
+/**
+ * Applies the entries of a kustomization's `patches`, `patchesStrategicMerge` or `patchesJson6902`, in order.
+ */
+export function applyPatches(
+  context: KustomizationPlace,
+  entries: readonly TracedValue[],
+  build: Build,
+): Build {
+  if (entries.length === 0) return build
+  const run: PatchRun = {
+    resourceList: new ResourceList(context.repository, build.resources),
+    editableNodes: new Map(),
+    hasUnknownObjects: build.hasUnknownObjects,
   }
-  const path = getTracedString(patch, ['path'])
-  if (path) return readPatchFile(site, path)
-  const text = getTracedString(patch, ['patch'])
-  return text ? parsePatchText(text) : []
+  for (const entry of entries) {
+    for (const patch of readPatches(context, entry)) applyPatch(patch, entry, run)
+  }
+  return { ...build, resources: run.resourceList.resources }
 }
 
-function readPatchFile(site: KustomizationPlace, name: TracedString): readonly TracedValue[] {
-  const file = readKustomizationFile(site, name)
-  if (!file) return []
-  const documents = site.repository.readDocuments(file.location.file, 'kustomize')
-  if (!site.repository.isValidYaml(file.location.file))
-    throw new BuildError(`${file.location.file} is not valid YAML`)
-  return documents
+/** Applies one patch to all objects that it selects. `entry` supplies its `target` and `options`. */
+function applyPatch(patch: TracedValue, entry: TracedValue, run: PatchRun): void {
+  const { file, line } = patch.location
+  const target = getTracedValue(entry, ['target'])
+  const selector = createPatchSelector(target, patch)
+  // A scalar is no patch at all. It is rejected with the same message as a list without a target.
+  if (!selector || patch.kind === 'scalar')
+    throw new BuildError(`${file}:${line}: a JSON patch needs a target`)
+
+  const matches = run.resourceList.select(selector)
+  const mayMatchNothing = target !== undefined || run.hasUnknownObjects
+  if (matches.length === 0 && !mayMatchNothing) {
+    const kind = getTracedString(patch, ['kind'])?.value
+    throw new BuildError(`${file}:${line}: there is no ${kind} ${selector.name} to patch`)
+  }
+  for (const { position, resource } of matches) {
+    run.resourceList.set(position, patchResource(resource, patch, entry, run.editableNodes))
+  }
 }
 
-function parsePatchText(text: TracedString): readonly TracedValue[] {
-  const result = parseEmbeddedYaml(text, 'kustomize')
+/**
+ * Without a `target`, a merge patch applies to the object that has its kind and name, and a JSON patch gives
+ * null.
+ */
+function createPatchSelector(target: TracedValue | undefined, patch: TracedValue): Selector | null {
+  if (target) return parseKustomizeSelector(target, 'patch')
+  return patch.kind === 'map' ? createIdentitySelector(patch) : null
+}
+
+/** Returns the patches of an entry: one for each YAML document in its text or file. */
+function readPatches(context: KustomizationPlace, entry: TracedValue): readonly TracedValue[] {
+  // An entry of `patchesStrategicMerge` is a string: a file path, or the patch itself.
+  const entryAsString = getTracedString(entry, [])
+  if (entryAsString) {
+    const isInlinePatch = inlineYamlPattern.test(entryAsString.value)
+    return isInlinePatch ? parsePatchText(entryAsString) : readPatchFile(context, entryAsString)
+  }
+  const filePath = getTracedString(entry, ['path'])
+  if (filePath) return readPatchFile(context, filePath)
+  const patchText = getTracedString(entry, ['patch'])
+  return patchText ? parsePatchText(patchText) : []
+}
+
+function readPatchFile(context: KustomizationPlace, relativePath: TracedString): readonly TracedValue[] {
+  const fileContent = readKustomizationFile(context, relativePath)
+  if (!fileContent) return []
+  const filePath = fileContent.location.file
+  const patches = context.repository.readDocuments(filePath, yamlDialect)
+  if (!context.repository.isValidYaml(filePath)) throw new BuildError(`${filePath} is not valid YAML`)
+  return patches
+}
+
+function parsePatchText(patchText: TracedString): readonly TracedValue[] {
+  const result = parseEmbeddedYaml(patchText, yamlDialect)
   if (!result.ok) throw new BuildError(`line ${result.location.line}: ${result.message}`)
   return result.documents
 }
 
-/**
- * Applies a list as a JSON patch, and a map as a strategic merge patch. Returns null if the patch deletes the
- * object.
- */
+/** Returns the patched resource, or null if the patch deletes it. */
 function patchResource(
   resource: Resource,
-  patch: Exclude<TracedValue, { kind: 'scalar' }>,
+  patch: TracedList | TracedMap,
   entry: TracedValue,
-  copies: PatchedCopies,
+  editableNodes: PatchedCopies,
 ): Resource | null {
   const { object } = resource
-  if (patch.kind === 'list') return updateResource(resource, applyJsonPatch(object, patch.items, copies))
-  // A merge can put a copy into two places, after which it must not be edited in place.
-  copies.clear()
-  const merged = applyStrategicMerge(object, patch)
-  if (!merged) return null
-  // A merge patch cannot change the identity of an object, unless its options allow that.
-  const protectedPaths = [
-    ['apiVersion'],
-    metadataNamespacePath,
-    ...(isTracedTrue(entry, ['options', 'allowKindChange']) ? [] : [['kind']]),
-    ...(isTracedTrue(entry, ['options', 'allowNameChange']) ? [] : [metadataNamePath]),
-  ]
-  const restored = protectedPaths.reduce(
-    (result, path) => setInTracedMap(result, path, getTracedValue(object, path)),
-    merged,
-  )
-  return updateResource(resource, restored)
+  if (patch.kind === 'list')
+    return updateResource(resource, applyJsonPatch(object, patch.items, editableNodes))
+
+  // After a merge, two parents may share one clone. Editing it in place would change both, so later JSON
+  // patches must clone again.
+  editableNodes.clear()
+  let mergedObject = applyStrategicMerge(object, patch)
+  if (!mergedObject) return null
+  for (const path of listProtectedPaths(entry)) {
+    mergedObject = setInTracedMap(mergedObject, path, getTracedValue(object, path))
+  }
+  return updateResource(resource, mergedObject)
+}
+
+/**
+ * Lists the fields that identify an object, and that the entry's `options` do not allow a merge patch to
+ * change.
+ */
+function listProtectedPaths(entry: TracedValue): readonly Path[] {
+  const paths: Path[] = [['apiVersion'], metadataNamespacePath]
+  if (!isTracedTrue(entry, ['options', 'allowKindChange'])) paths.push(['kind'])
+  if (!isTracedTrue(entry, ['options', 'allowNameChange'])) paths.push(metadataNamePath)
+  return paths
 }

@@ -18,35 +18,36 @@ import {
   type Resource,
 } from './resource.ts'
 
-/**
- * Does the last steps of a Kustomize build: appends a content hash to the names of generated objects, and
- * updates the fields that refer to renamed objects.
- */
-export function finishObjects({ resources, configuration: { references } }: Build): readonly TracedMap[] {
-  const hashedResources = resources.filter((resource) => !isLocalConfig(resource)).map(appendHash)
-  if (references.length === 0) return hashedResources.map(({ object }) => object)
-  // Index the objects under each name that they have or had, because a reference may use any of them.
-  const resourcesByKey = new Map<string, Resource[]>()
-  for (const resource of hashedResources)
-    for (const name of new Set(listCurrentAndFormerIdentities(resource).map((identity) => identity.name)))
-      for (const key of [formatNameKey(resource, name), formatSiblingKey(resource, name)]) {
-        const namesakes = resourcesByKey.get(key) ?? []
-        namesakes.push(resource)
-        resourcesByKey.set(key, namesakes)
-      }
-  return hashedResources.map((resource) => updateReferences(resource, references, resourcesByKey))
+// Does the last steps of a Kustomize build. It appends a content hash to the names of generated objects, and
+// updates the fields that refer to a renamed object, such as the name of a ConfigMap in a HelmRelease.
+
+/** Kustomize's name hashes have this many characters too. */
+const hashLength = 10
+
+/** Matches the hash at the end of a name such as `values-0123456789`. */
+const hashSuffixPattern = new RegExp(`-[0-9a-f]{${hashLength}}$`)
+
+/** Finds resources by each name that they have or had, because a reference may use any of these names. */
+interface NameIndex {
+  readonly resourcesByName: Map<string, Resource[]>
+  /**
+   * A narrower index, by name, prefixes and suffixes. Thousands of overlays may each add their own prefix to
+   * an object of the same name, and this index finds the right object without a search through all of them.
+   */
+  readonly resourcesByNameAndAffixes: Map<string, Resource[]>
 }
 
-/** References lead only to objects in the same namespace. */
-const formatNameKey = ({ object }: Resource, name: string): string =>
-  `${getResourceIdentity(object).namespace}/${name}`
+/** Returns the objects of a build with their final names, and with references that use these names. */
+export function finishObjects({ resources, configuration }: Build): readonly TracedMap[] {
+  const referenceSpecs = configuration.references
+  const finalResources = resources.filter((resource) => !isLocalConfig(resource)).map(appendHashIfNeeded)
+  if (referenceSpecs.length === 0) return finalResources.map(({ object }) => object)
+  const nameIndex = indexByName(finalResources)
+  return finalResources.map((resource) => updateReferences(resource, referenceSpecs, nameIndex))
+}
 
-/**
- * Thousands of tenants can use the same name in one namespace. Objects whose names got the same prefixes and
- * suffixes belong together.
- */
-const formatSiblingKey = (resource: Resource, name: string): string =>
-  JSON.stringify([formatNameKey(resource, name), resource.prefixes, resource.suffixes])
+/** Returns the name of a generated object as it is written in its generator, for messages. */
+export const stripHashSuffix = (name: string): string => name.replace(hashSuffixPattern, '')
 
 /** Checks whether an object only provides values for replacements, and is left out of the result. */
 function isLocalConfig({ object }: Resource): boolean {
@@ -54,73 +55,120 @@ function isLocalConfig({ object }: Resource): boolean {
   return annotation !== null && annotation.value !== 'false'
 }
 
-/** As in Kustomize. */
-const hashLength = 10
-
-/** Our hash differs from that of Kustomize. That is harmless, because nobody refers to it by hand. */
-function appendHash(resource: Resource): Resource {
-  const name = getTracedString(resource.object, metadataNamePath)
+/**
+ * The characters of our hash differ from those of Kustomize. That is harmless, because nobody refers to the
+ * hash by hand.
+ */
+function appendHashIfNeeded(resource: Resource): Resource {
+  const { object } = resource
+  const name = getTracedString(object, metadataNamePath)
   if (!resource.needsHashSuffix || !name) return resource
-  const data = ['data', 'stringData'].map((field) => getTracedMap(resource.object, [field]))
-  const hash = sha256(JSON.stringify(data.map((map) => map && toPlainJson(map)))).slice(0, hashLength)
-  return updateResource(
-    resource,
-    setInTracedMap(resource.object, metadataNamePath, { ...name, value: `${name.value}-${hash}` }),
-  )
+  const dataMaps = [getTracedMap(object, ['data']), getTracedMap(object, ['stringData'])]
+  const contentJson = JSON.stringify(dataMaps.map((dataMap) => dataMap && toPlainJson(dataMap)))
+  const hash = sha256(contentJson).slice(0, hashLength)
+  const nameWithHash = { ...name, value: `${name.value}-${hash}` }
+  return updateResource(resource, setInTracedMap(object, metadataNamePath, nameWithHash))
 }
 
-/** Returns the name of a generated object as it is written in its generator, for messages. */
-export const stripHashSuffix = (name: string): string => name.replace(/-[0-9a-f]{10}$/, '')
-
-function updateReferences(
-  resource: Resource,
-  references: readonly NameReference[],
-  resourcesByKey: ReadonlyMap<string, readonly Resource[]>,
-): TracedMap {
-  const type = parseGroupVersionKind(resource.object)
-  let { object } = resource
-  for (const reference of references)
-    for (const { path } of reference.fields.filter((field) => fitsType(field, type))) {
-      const updatedObject = mapField(object, path, (scalar) =>
-        resolveReference(scalar, resource, reference, resourcesByKey),
-      )
-      if (updatedObject.kind === 'map') object = updatedObject
+function indexByName(resources: readonly Resource[]): NameIndex {
+  const nameIndex: NameIndex = { resourcesByName: new Map(), resourcesByNameAndAffixes: new Map() }
+  for (const resource of resources) {
+    const names = new Set(listCurrentAndFormerIdentities(resource).map(({ name }) => name))
+    for (const name of names) {
+      addToGroup(nameIndex.resourcesByName, formatNameKey(resource, name), resource)
+      addToGroup(nameIndex.resourcesByNameAndAffixes, formatNameAndAffixesKey(resource, name), resource)
     }
-  return object
+  }
+  return nameIndex
 }
 
-/** Replaces a reference by the final name of the object that it refers to. */
-function resolveReference(
-  scalar: TracedScalar,
-  referrer: Resource,
-  reference: NameReference,
-  resourcesByKey: ReadonlyMap<string, readonly Resource[]>,
-): TracedScalar {
-  const findCandidates = (formatKey: typeof formatNameKey): readonly Resource[] =>
-    (resourcesByKey.get(formatKey(referrer, String(scalar.value))) ?? []).filter(({ object }) =>
-      fitsType(reference, parseGroupVersionKind(object)),
-    )
-  const siblings = findCandidates(formatSiblingKey)
-  const candidates = siblings.length > 0 ? siblings : findCandidates(formatNameKey)
-  const [target] =
-    candidates.length > 1
-      ? candidates.filter((candidate) => isFromSameFolders(candidate, referrer))
-      : candidates
-  const name = target && getTracedString(target.object, metadataNamePath)
-  return name && name.value !== scalar.value ? { ...scalar, value: name.value } : scalar
+function addToGroup(resourcesByKey: Map<string, Resource[]>, key: string, resource: Resource): void {
+  const group = resourcesByKey.get(key) ?? []
+  group.push(resource)
+  resourcesByKey.set(key, group)
 }
 
 /**
- * Checks whether two objects came through the same folders, judged by the prefixes and suffixes of their
- * names.
+ * The key includes the namespace of the resource, because references lead only to objects in the same
+ * namespace.
  */
-const isFromSameFolders = (resource: Resource, otherResource: Resource): boolean =>
-  haveSameEnding(resource.prefixes, otherResource.prefixes) &&
-  haveSameEnding(resource.suffixes, otherResource.suffixes)
+function formatNameKey({ object }: Resource, name: string): string {
+  return `${getResourceIdentity(object).namespace}/${name}`
+}
 
-function haveSameEnding(affixes: readonly string[], otherAffixes: readonly string[]): boolean {
-  const length = Math.min(affixes.length, otherAffixes.length)
-  return length === 0
-    ? affixes.length === otherAffixes.length
-    : affixes.slice(-length).every((text, index) => text === otherAffixes.slice(-length)[index])
+function formatNameAndAffixesKey(resource: Resource, name: string): string {
+  return JSON.stringify([formatNameKey(resource, name), resource.prefixes, resource.suffixes])
+}
+
+/**
+ * Returns the object of `referrer` with the final names of the objects that it refers to.
+ * @param referenceSpecs each has a kind of object, such as ConfigMap, and lists the fields that name such an
+ *   object
+ */
+function updateReferences(
+  referrer: Resource,
+  referenceSpecs: readonly NameReference[],
+  nameIndex: NameIndex,
+): TracedMap {
+  const referrerType = parseGroupVersionKind(referrer.object)
+  let { object } = referrer
+  for (const referenceSpec of referenceSpecs) {
+    const toFinalName = (writtenName: TracedScalar): TracedScalar => {
+      const target = findTarget(String(writtenName.value), referrer, referenceSpec, nameIndex)
+      const finalName = target && getTracedString(target.object, metadataNamePath)
+      const isRenamed = finalName && finalName.value !== writtenName.value
+      return isRenamed ? { ...writtenName, value: finalName.value } : writtenName
+    }
+    const referringFields = referenceSpec.fields.filter((field) => fitsType(field, referrerType))
+    for (const { path } of referringFields) {
+      // Only scalars are replaced, so the result is still a map.
+      object = mapField(object, path, toFinalName) as TracedMap
+    }
+  }
+  return object
+}
+
+/**
+ * Finds the resource that `referrer` means by a name. Resources with exactly the referrer's prefixes and
+ * suffixes are preferred. Among several candidates, the first that came through the same folders as the
+ * referrer wins.
+ */
+function findTarget(
+  name: string,
+  referrer: Resource,
+  referenceSpec: NameReference,
+  nameIndex: NameIndex,
+): Resource | undefined {
+  const hasTargetType = ({ object }: Resource): boolean =>
+    fitsType(referenceSpec, parseGroupVersionKind(object))
+
+  const resourcesWithSameAffixes =
+    nameIndex.resourcesByNameAndAffixes.get(formatNameAndAffixesKey(referrer, name)) ?? []
+  let candidates = resourcesWithSameAffixes.filter(hasTargetType)
+  if (candidates.length === 0) {
+    const resourcesWithName = nameIndex.resourcesByName.get(formatNameKey(referrer, name)) ?? []
+    candidates = resourcesWithName.filter(hasTargetType)
+  }
+  if (candidates.length === 1) return candidates[0]
+  return candidates.find((candidate) => isFromSameFolders(candidate, referrer))
+}
+
+/**
+ * Checks whether two resources came through the same folders, judged by the prefixes and suffixes that
+ * folders added to their names.
+ */
+function isFromSameFolders(first: Resource, second: Resource): boolean {
+  return haveSameEnding(first.prefixes, second.prefixes) && haveSameEnding(first.suffixes, second.suffixes)
+}
+
+/**
+ * Checks whether the longer list ends with the shorter one, as `['db-', 'prod-']` ends with `['prod-']`. An
+ * empty list matches only another empty list.
+ */
+function haveSameEnding(firstAffixes: readonly string[], secondAffixes: readonly string[]): boolean {
+  const sharedLength = Math.min(firstAffixes.length, secondAffixes.length)
+  if (sharedLength === 0) return firstAffixes.length === secondAffixes.length
+  const firstEnding = firstAffixes.slice(-sharedLength)
+  const secondEnding = secondAffixes.slice(-sharedLength)
+  return firstEnding.every((affix, index) => affix === secondEnding[index])
 }

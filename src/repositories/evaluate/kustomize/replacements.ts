@@ -22,64 +22,54 @@ import {
 } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 
-/**
- * Applies the `replacements` of a kustomization in order. Each copies a field of one object to fields of
- * others.
- */
-export function replaceFields(site: KustomizationPlace, kustomization: TracedValue, build: Build): Build {
-  const replacements = getTracedItems(kustomization, ['replacements']).flatMap((item) =>
-    readReplacements(site, item),
-  )
+// Applies the `replacements` of a kustomization. Each replacement copies a field of one object, its source,
+// to fields of other objects, its targets.
+
+/** The field that a source or target means if it names none. */
+const defaultFieldPath = 'metadata.name'
+
+/** Matches the words that Helm reads as booleans and Kustomize as text, such as `yes`. */
+const booleanWordPattern = /^(?:y|n|yes|no|on|off)$/i
+
+/** Selects one part of a text that is split at a delimiter. */
+interface PartSelection {
+  readonly delimiter: string
+  readonly index: number
+}
+
+/** Returns the build after all replacements, which are applied in order. */
+export function replaceFields(context: KustomizationPlace, kustomization: TracedValue, build: Build): Build {
+  const entries = getTracedItems(kustomization, ['replacements'])
+  const replacements = entries.flatMap((entry) => readReplacements(context, entry))
   if (replacements.length === 0) return build
-  const list = new ResourceList(site.repository, build.resources)
+  const resourceList = new ResourceList(context.repository, build.resources)
   for (const replacement of replacements) {
-    const value = findSourceValue(list, replacement, build)
-    if (value)
-      for (const target of getTracedItems(replacement, ['targets'])) replaceInTarget(list, target, value)
+    const sourceValue = findSourceValue(resourceList, replacement, build)
+    if (!sourceValue) continue
+    for (const target of getTracedItems(replacement, ['targets'])) {
+      copyToTarget(resourceList, target, sourceValue)
+    }
   }
-  return { ...build, resources: list.resources }
+  return { ...build, resources: resourceList.resources }
 }
 
-/** Returns an inline replacement, or those in the file that it names. */
-function readReplacements(site: KustomizationPlace, item: TracedValue): readonly TracedValue[] {
-  const path = getTracedString(item, ['path'])
-  const file = path && readKustomizationFile(site, path)
-  if (!file) return path ? [] : [item]
-  const result = parseTracedFile(file.value, file.location.file)
-  if (!result.ok) throw new BuildError(`${path.value}: ${result.message}`)
+/**
+ * Returns the replacements in the file that an entry names. An entry without a `path` is itself a
+ * replacement.
+ */
+function readReplacements(context: KustomizationPlace, entry: TracedValue): readonly TracedValue[] {
+  const filePath = getTracedString(entry, ['path'])
+  if (!filePath) return [entry]
+  const fileContent = readKustomizationFile(context, filePath)
+  if (!fileContent) return []
+  const result = parseTracedFile(fileContent.value, fileContent.location.file)
+  if (!result.ok) throw new BuildError(`${filePath.value}: ${result.message}`)
   return result.documents.flatMap((document) => (document.kind === 'list' ? document.items : [document]))
-}
-
-function replaceInTarget(list: ResourceList, target: TracedValue, value: TracedValue): void {
-  const selectedResources = list.select(
-    parseKustomizeSelector(
-      getTracedValue(target, ['select']) ?? createTracedMap(target.location),
-      'replacement',
-    ),
-  )
-  const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
-    parseKustomizeSelector(rejection, 'replacement'),
-  )
-  const fields = getStringList(target, ['fieldPaths'])
-  const paths = (fields.length > 0 ? fields : ['metadata.name']).map(splitFieldPath)
-  const change = {
-    change: (oldValue: TracedValue | undefined) => computeNewValue(oldValue, value, target),
-    // With `create`, missing fields are added, and count as written on the target's line (`at`).
-    newFieldLocation: isTracedTrue(target, ['options', 'create']) ? target.location : null,
-  }
-  for (const [slot, resource] of selectedResources) {
-    if (rejectSelectors.some(({ matches }) => matches(resource))) continue
-    const object = paths.reduce<TracedValue>(
-      (result, path) => returnIfWithinSizeLimit(changeField(result, path, change)),
-      resource.object,
-    )
-    if (object.kind === 'map') list.set(slot, updateResource(resource, object))
-  }
 }
 
 /** Returns the value to copy, or null if it may be in an object that we could not evaluate. */
 function findSourceValue(
-  list: ResourceList,
+  resourceList: ResourceList,
   replacement: TracedValue,
   { hasUnknownObjects }: Build,
 ): TracedValue | null {
@@ -87,53 +77,105 @@ function findSourceValue(
   if (literalValue) return literalValue
   const source = getTracedMap(replacement, ['source'])
   if (!source) throw new BuildError('a replacement has no source')
-  const matches = list.select(parseKustomizeSelector(source, 'source')).map(([, resource]) => resource)
-  const [onlyMatch] = matches
-  if (!onlyMatch || matches.length > 1) {
-    if (hasUnknownObjects) return null
-    throw new BuildError(`the source of a replacement fits ${matches.length} objects instead of one`)
-  }
-  const path = splitFieldPath(getTracedString(source, ['fieldPath'])?.value ?? 'metadata.name')
-  const value = getField(onlyMatch.object, path)
-  if (!value) throw new BuildError(`the source of a replacement has no ${path.join('.')}`)
-  const delimiter = getTracedString(source, ['options', 'delimiter'])?.value
-  if (delimiter === undefined || value.kind !== 'scalar') return value
-  const partIndex = Number(getTracedString(source, ['options', 'index'])?.value ?? 0)
-  const part = String(value.value).split(delimiter)[partIndex]
-  if (part === undefined) throw new BuildError(`the source of a replacement has fewer parts`)
-  return { ...value, value: part }
-}
 
-/** An existing scalar keeps its type. A new one gets the type that YAML gives to its text. */
-function computeNewValue(
-  oldValue: TracedValue | undefined,
-  value: TracedValue,
-  target: TracedValue,
-): TracedValue {
-  if (value.kind !== 'scalar' || (oldValue && oldValue.kind !== 'scalar')) return value
-  const text = String(value.value ?? '')
-  const delimiter = getTracedString(target, ['options', 'delimiter'])?.value
-  const newText =
-    delimiter === undefined ? text : replacePart(String(oldValue?.value ?? ''), text, delimiter, target)
-  if (!oldValue || oldValue.value === null) return { ...value, value: parseScalarText(newText) }
-  if (typeof oldValue.value === 'string') return { ...value, value: newText }
-  const typedValue = parseScalarText(newText)
-  if (typeof typedValue === typeof oldValue.value) return { ...value, value: typedValue }
-  throw new BuildError(`a replacement puts ${JSON.stringify(newText)} in the place of ${oldValue.value}`)
+  const matches = resourceList.select(parseKustomizeSelector(source, 'source'))
+  const onlyMatch = matches.length === 1 ? matches[0] : undefined
+  if (onlyMatch) return readSourceField(onlyMatch.resource.object, source)
+  if (hasUnknownObjects) return null
+  throw new BuildError(`the source of a replacement fits ${matches.length} objects instead of one`)
 }
 
 /**
- * Replaces one of the parts between delimiters. A negative index prepends, and one beyond the end appends.
+ * Reads the field that a source names. With the delimiter `:` and the index 1, the field `nginx:1.27` gives
+ * `1.27`.
  */
-function replacePart(oldValue: string, part: string, delimiter: string, target: TracedValue): string {
-  const parts = oldValue.split(delimiter)
-  const index = Number(getTracedString(target, ['options', 'index'])?.value ?? 0)
-  if (index < 0) return [part, ...parts].join(delimiter)
-  return (index < parts.length ? parts.with(index, part) : [...parts, part]).join(delimiter)
+function readSourceField(object: TracedValue, source: TracedValue): TracedValue {
+  const path = splitFieldPath(getTracedString(source, ['fieldPath'])?.value ?? defaultFieldPath)
+  const field = getField(object, path)
+  if (!field) throw new BuildError(`the source of a replacement has no ${path.join('.')}`)
+  const partSelection = readPartSelection(source)
+  if (!partSelection || field.kind !== 'scalar') return field
+  const part = String(field.value).split(partSelection.delimiter)[partSelection.index]
+  if (part === undefined) throw new BuildError(`the source of a replacement has fewer parts`)
+  return { ...field, value: part }
 }
 
-/** Gives a text its YAML type. Unlike Helm, Kustomize keeps words such as `yes` as text. */
+/** Returns null if the source or target means its whole field. */
+function readPartSelection(sourceOrTarget: TracedValue): PartSelection | null {
+  const delimiter = getTracedString(sourceOrTarget, ['options', 'delimiter'])?.value
+  if (delimiter === undefined) return null
+  return { delimiter, index: Number(getTracedString(sourceOrTarget, ['options', 'index'])?.value ?? 0) }
+}
+
+/** Writes the value to the target's fields, in each object that the target selects and does not reject. */
+function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceValue: TracedValue): void {
+  const selection = getTracedValue(target, ['select']) ?? createTracedMap(target.location)
+  const matches = resourceList.select(parseKustomizeSelector(selection, 'replacement'))
+  const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
+    parseKustomizeSelector(rejection, 'replacement'),
+  )
+  const writtenPaths = getStringList(target, ['fieldPaths'])
+  const paths = (writtenPaths.length > 0 ? writtenPaths : [defaultFieldPath]).map(splitFieldPath)
+  const fieldUpdate = {
+    change: (oldField: TracedValue | undefined) => computeNewField(oldField, sourceValue, target),
+    // With `create`, missing fields are added, and count as written on the line of the target.
+    newFieldLocation: isTracedTrue(target, ['options', 'create']) ? target.location : null,
+  }
+  for (const { position, resource } of matches) {
+    const isRejected = rejectSelectors.some((selector) => selector.matches(resource))
+    if (isRejected) continue
+    let object: TracedValue = resource.object
+    for (const path of paths) object = returnIfWithinSizeLimit(changeField(object, path, fieldUpdate))
+    if (object.kind === 'map') resourceList.set(position, updateResource(resource, object))
+  }
+}
+
+/**
+ * Returns what a field of a target contains after the replacement. `oldField` is undefined if the field is
+ * created.
+ */
+function computeNewField(
+  oldField: TracedValue | undefined,
+  sourceValue: TracedValue,
+  target: TracedValue,
+): TracedValue {
+  // If either side is a map or list, the source is copied as it is.
+  if (sourceValue.kind !== 'scalar') return sourceValue
+  if (oldField && oldField.kind !== 'scalar') return sourceValue
+
+  const oldScalar = oldField?.value ?? null
+  const sourceText = String(sourceValue.value ?? '')
+  const partSelection = readPartSelection(target)
+  const newText = partSelection ? replacePart(String(oldScalar ?? ''), sourceText, partSelection) : sourceText
+  return { ...sourceValue, value: convertToOldType(newText, oldScalar) }
+}
+
+/**
+ * Replaces one part of a text. A negative index prepends the new part, and an index beyond the end appends
+ * it.
+ */
+function replacePart(text: string, newPart: string, { delimiter, index }: PartSelection): string {
+  const parts = text.split(delimiter)
+  if (index < 0) return [newPart, ...parts].join(delimiter)
+  if (index < parts.length) return parts.with(index, newPart).join(delimiter)
+  return [...parts, newPart].join(delimiter)
+}
+
+/**
+ * Gives a text the type of the value that it replaces, and throws if it does not fit. A field that was
+ * missing or null gets the type that YAML gives to the text.
+ */
+function convertToOldType(newText: string, oldScalar: TracedScalar['value']): TracedScalar['value'] {
+  if (typeof oldScalar === 'string') return newText
+  const newScalar = parseScalarText(newText)
+  if (oldScalar === null || typeof newScalar === typeof oldScalar) return newScalar
+  throw new BuildError(`a replacement puts ${JSON.stringify(newText)} in the place of ${oldScalar}`)
+}
+
+/** Gives a text its YAML type: `3` becomes a number, and `abc` stays text. */
 function parseScalarText(text: string): TracedScalar['value'] {
-  const resolved = /^(?:y|n|yes|no|on|off)$/i.test(text) ? null : resolveScalar(text)
-  return resolved && 'value' in resolved ? resolved.value : text
+  if (booleanWordPattern.test(text)) return text
+  const typedScalar = resolveScalar(text)
+  const isBooleanOrNumber = 'value' in typedScalar
+  return isBooleanOrNumber ? typedScalar.value : text
 }

@@ -1,16 +1,24 @@
 import type { Repository } from '../repository.ts'
 import { listCurrentAndFormerIdentities, type Resource, type Selector } from './resource.ts'
 
+/** A resource that a selector matches. Pass its position to `ResourceList.set` to replace or delete it. */
+interface ResourceMatch {
+  readonly position: number
+  readonly resource: Resource
+}
+
+type PositionIndex = Map<string, Set<number>>
+
 /**
- * The resources of a Kustomize folder while they are edited. They are indexed by name and namespace, because
- * thousands of tenants may each have a patch.
+ * The resources of a Kustomize folder while they are edited. They are indexed by their current and former
+ * names and namespaces, because thousands of tenants may each have a patch.
  */
 export class ResourceList {
   private readonly repository: Repository
   /** A deleted resource leaves a null, so that the other positions stay valid. */
-  private readonly slots: (Resource | null)[] = []
-  /** The positions in `slots` for each current or former name and namespace. */
-  private readonly index = new Map<string, Set<number>>()
+  private readonly resourcesByPosition: (Resource | null)[] = []
+  private readonly positionsByName: PositionIndex = new Map()
+  private readonly positionsByNamespace: PositionIndex = new Map()
 
   constructor(repository: Repository, resources: readonly Resource[]) {
     this.repository = repository
@@ -18,31 +26,49 @@ export class ResourceList {
   }
 
   get resources(): readonly Resource[] {
-    return this.slots.filter((resource) => resource !== null)
+    return this.resourcesByPosition.filter((resource) => resource !== null)
   }
 
   add(resource: Resource): void {
-    this.set(this.slots.length, resource)
+    this.set(this.resourcesByPosition.length, resource)
   }
 
-  set(slot: number, resource: Resource | null): void {
-    this.slots[slot] = resource
-    for (const { name, namespace } of resource ? listCurrentAndFormerIdentities(resource) : [])
-      for (const key of [`name ${name}`, `namespace ${namespace}`])
-        this.index.set(key, (this.index.get(key) ?? new Set<number>()).add(slot))
+  /** Replaces the resource at a position. Null deletes it. */
+  set(position: number, resource: Resource | null): void {
+    this.resourcesByPosition[position] = resource
+    if (!resource) return
+    for (const { name, namespace } of listCurrentAndFormerIdentities(resource)) {
+      addPosition(this.positionsByName, name, position)
+      addPosition(this.positionsByNamespace, namespace, position)
+    }
   }
 
-  /** Lists the resources that match a selector, each with its position for `set`. */
-  select({ name, namespace, matches }: Selector): readonly (readonly [slot: number, resource: Resource])[] {
-    const [smallestCandidateSet] = Object.entries({ name, namespace })
-      .filter(([, text]) => text !== null)
-      .map(([field, text]) => this.index.get(`${field} ${text}`) ?? new Set<number>())
-      .toSorted((a, b) => a.size - b.size)
-    const slots = [...(smallestCandidateSet ?? this.slots.keys())]
-    this.repository.chargeWorkBudget(slots.length)
-    return slots.flatMap((slot) => {
-      const resource = this.slots[slot]
-      return resource && matches(resource) ? [[slot, resource] as const] : []
-    })
+  select(selector: Selector): readonly ResourceMatch[] {
+    const positions = this.listCandidatePositions(selector)
+    this.repository.chargeWorkBudget(positions.length)
+    const matches: ResourceMatch[] = []
+    for (const position of positions) {
+      const resource = this.resourcesByPosition[position]
+      if (resource && selector.matches(resource)) matches.push({ position, resource })
+    }
+    return matches
   }
+
+  /**
+   * Uses the index that leaves fewer candidates. Without an exact name or namespace, every position is a
+   * candidate.
+   */
+  private listCandidatePositions({ name, namespace }: Selector): readonly number[] {
+    const candidateSets: Set<number>[] = []
+    if (name !== null) candidateSets.push(this.positionsByName.get(name) ?? new Set())
+    if (namespace !== null) candidateSets.push(this.positionsByNamespace.get(namespace) ?? new Set())
+    const [smallestSet] = candidateSets.toSorted((a, b) => a.size - b.size)
+    return [...(smallestSet ?? this.resourcesByPosition.keys())]
+  }
+}
+
+function addPosition(index: PositionIndex, key: string, position: number): void {
+  const positions = index.get(key) ?? new Set()
+  positions.add(position)
+  index.set(key, positions)
 }

@@ -10,22 +10,25 @@ export function applyStrategicMerge(target: TracedMap, patch: TracedMap): Traced
   if (directive === 'delete') return null
   const base = directive === 'replace' ? createTracedMap(patch.location) : target
   const entries = new Map(base.entries)
-  for (const [key, value] of patch.entries) {
+  for (const [key, patchValue] of patch.entries) {
     if (key === '$patch') continue
-    const merged = mergeValue(entries.get(key), value)
-    if (merged === null) entries.delete(key)
-    else entries.set(key, merged)
+    const mergedValue = mergeValue(entries.get(key), patchValue)
+    if (mergedValue === null) entries.delete(key)
+    else entries.set(key, mergedValue)
   }
   return { ...base, entries }
 }
 
-function mergeValue(oldValue: TracedValue | undefined, value: TracedValue): TracedValue | null {
-  if (value.kind === 'scalar' && value.value === null) return null
+/** Returns the new value of one key, or null if the patch removes the key. */
+function mergeValue(oldValue: TracedValue | undefined, patchValue: TracedValue): TracedValue | null {
+  if (patchValue.kind === 'list') return patchValue
+  if (patchValue.kind === 'map') {
+    const oldMap = oldValue?.kind === 'map' ? oldValue : createTracedMap(patchValue.location)
+    return applyStrategicMerge(oldMap, patchValue)
+  }
+  if (patchValue.value === null) return null
   // Kustomize keeps the quotes of the old value, which make the new one a string.
-  if (value.kind === 'scalar')
-    return oldValue?.kind === 'scalar' && oldValue.isQuoted && typeof oldValue.value === 'string'
-      ? { ...value, value: String(value.value), isQuoted: true }
-      : value
-  if (value.kind === 'list') return value
-  return applyStrategicMerge(oldValue?.kind === 'map' ? oldValue : createTracedMap(value.location), value)
+  const wasQuotedString =
+    oldValue?.kind === 'scalar' && oldValue.isQuoted && typeof oldValue.value === 'string'
+  return wasQuotedString ? { ...patchValue, value: String(patchValue.value), isQuoted: true } : patchValue
 }

@@ -1,3 +1,4 @@
+import type { Path } from '../../../core/text/json.ts'
 import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
   getTracedValue,
@@ -6,7 +7,7 @@ import {
   setInTracedMap,
   getTracedString,
   type TracedMap,
-  createTracedMap,
+  createTracedMapFromFields,
   type TracedScalar,
   type TracedString,
 } from '../traced.ts'
@@ -20,9 +21,22 @@ import {
   type Resource,
 } from './resource.ts'
 
+// Applies the `namespace`, `namePrefix`, `nameSuffix`, labels and annotations of a kustomization to its
+// objects. Besides their metadata, Kustomize changes the extra fields that the files under `configurations`
+// list.
+
+/** Kustomize adds no prefix or suffix to the names of these kinds. */
+const kindsWithFixedNames = new Set([
+  'Namespace',
+  'CustomResourceDefinition',
+  'APIService',
+  helmChartPlaceholderKind,
+])
+
+type ScalarUpdate = (scalar: TracedScalar) => TracedScalar
+
 /**
- * Applies the `namespace`, `namePrefix`, `nameSuffix`, labels and annotations of a kustomization to its
- * objects.
+ * Returns the resources with the kustomization's namespace, name prefix, name suffix, labels and annotations.
  */
 export function transformObjects(
   resources: readonly Resource[],
@@ -32,88 +46,117 @@ export function transformObjects(
   const namespace = getTracedString(kustomization, ['namespace'])
   const prefix = getTracedString(kustomization, ['namePrefix'])
   const suffix = getTracedString(kustomization, ['nameSuffix'])
-  const additions = listMetadataAdditions(kustomization)
-  if (!namespace && !prefix && !suffix && additions.length === 0) return resources
-  return resources.map((resource) => {
-    const withNewNamespace = namespace
-      ? updateResource(resource, setNamespace(resource.object, namespace, configuration))
-      : resource
-    const withPrefix = addAffix(withNewNamespace, 'prefixes', prefix, configuration.prefixes)
-    const result = addAffix(withPrefix, 'suffixes', suffix, configuration.suffixes)
-    const object = additions.reduce(addLabelsAndAnnotations, result.object)
-    return object === result.object ? result : { ...result, object }
+  const metadataAdditions = listMetadataAdditions(kustomization)
+  const changesNothing = !namespace && !prefix && !suffix && metadataAdditions.length === 0
+  if (changesNothing) return resources
+
+  return resources.map((originalResource) => {
+    let resource = originalResource
+    if (namespace) resource = setNamespace(resource, namespace, configuration.namespaces)
+    if (prefix) resource = addNamePrefix(resource, prefix, configuration.prefixes)
+    if (suffix) resource = addNameSuffix(resource, suffix, configuration.suffixes)
+    return addMetadata(resource, metadataAdditions)
   })
 }
 
-function setNamespace(object: TracedMap, namespace: TracedString, { namespaces }: Configuration): TracedMap {
-  const { kind } = parseGroupVersionKind(object)
-  const path = kind === 'Namespace' ? metadataNamePath : metadataNamespacePath
-  const currentNamespace = getTracedString(object, path)
-  // A chart is rendered in the namespace that is nearest to it, and its objects stay there.
-  const keepsNamespace =
-    kind === helmChartPlaceholderKind
-      ? currentNamespace !== null
-      : kind !== 'Namespace' && isClusterWide(object)
-  // The namespace is set even if its text is the same, because this line now determines it.
-  const withNewNamespace = keepsNamespace ? object : setInTracedMap(object, path, namespace)
-  return changeConfiguredFields(withNewNamespace, namespaces, () => namespace)
-}
-
-/** Kinds whose names Kustomize keeps. */
-const kindsWithFixedNames = new Set([
-  'Namespace',
-  'CustomResourceDefinition',
-  'APIService',
-  helmChartPlaceholderKind,
-])
-
-function addAffix(
+/** Moves a resource to a namespace. A Namespace object is renamed instead. */
+function setNamespace(
   resource: Resource,
-  field: 'prefixes' | 'suffixes',
-  text: TracedString | null,
-  specs: readonly FieldSpec[],
+  namespace: TracedString,
+  extraFields: readonly FieldSpec[],
 ): Resource {
-  if (!text || kindsWithFixedNames.has(parseGroupVersionKind(resource.object).kind)) return resource
-  const extendName = (scalar: TracedScalar): TracedScalar => ({
-    ...text,
-    value: field === 'prefixes' ? `${text.value}${scalar.value}` : `${scalar.value}${text.value}`,
-  })
-  const name = getTracedString(resource.object, metadataNamePath)
-  const object = name ? setInTracedMap(resource.object, metadataNamePath, extendName(name)) : resource.object
-  return {
-    ...updateResource(resource, changeConfiguredFields(object, specs, extendName)),
-    [field]: [...resource[field], text.value],
+  let { object } = resource
+  const path = findPathToSetNamespace(object)
+  // Even an equal namespace is replaced, so that it is traced to the kustomization, which now determines it.
+  if (path) object = setInTracedMap(object, path, namespace)
+  object = updateExtraFields(object, extraFields, () => namespace)
+  return updateResource(resource, object)
+}
+
+/** Returns the field that gets a kustomization's `namespace`, or null if the object does not take it. */
+function findPathToSetNamespace(object: TracedMap): Path | null {
+  const { kind } = parseGroupVersionKind(object)
+  if (kind === 'Namespace') return metadataNamePath
+  if (kind === helmChartPlaceholderKind) {
+    // A chart is rendered in the first namespace that it gets. The namespace of an outer overlay does not
+    // change that.
+    const hasNamespace = getTracedString(object, metadataNamespacePath) !== null
+    return hasNamespace ? null : metadataNamespacePath
   }
+  return isClusterWide(object) ? null : metadataNamespacePath
 }
 
-function changeConfiguredFields(
+function addNamePrefix(
+  resource: Resource,
+  prefix: TracedString,
+  extraFields: readonly FieldSpec[],
+): Resource {
+  if (hasFixedName(resource)) return resource
+  const prepend: ScalarUpdate = (name) => ({ ...prefix, value: `${prefix.value}${name.value}` })
+  return { ...updateName(resource, extraFields, prepend), prefixes: [...resource.prefixes, prefix.value] }
+}
+
+function addNameSuffix(
+  resource: Resource,
+  suffix: TracedString,
+  extraFields: readonly FieldSpec[],
+): Resource {
+  if (hasFixedName(resource)) return resource
+  const append: ScalarUpdate = (name) => ({ ...suffix, value: `${name.value}${suffix.value}` })
+  return { ...updateName(resource, extraFields, append), suffixes: [...resource.suffixes, suffix.value] }
+}
+
+function hasFixedName({ object }: Resource): boolean {
+  return kindsWithFixedNames.has(parseGroupVersionKind(object).kind)
+}
+
+/** Applies `update` to `metadata.name` and to the extra fields. */
+function updateName(resource: Resource, extraFields: readonly FieldSpec[], update: ScalarUpdate): Resource {
+  let { object } = resource
+  const name = getTracedString(object, metadataNamePath)
+  if (name) object = setInTracedMap(object, metadataNamePath, update(name))
+  return updateResource(resource, updateExtraFields(object, extraFields, update))
+}
+
+/** Applies `update` to those of the extra fields that belong to the object's group, version and kind. */
+function updateExtraFields(
   object: TracedMap,
-  specs: readonly FieldSpec[],
-  change: (scalar: TracedScalar) => TracedScalar,
+  extraFields: readonly FieldSpec[],
+  update: ScalarUpdate,
 ): TracedMap {
-  if (specs.length === 0) return object
-  const type = parseGroupVersionKind(object)
-  return specs
-    .filter((spec) => fitsType(spec, type))
-    .reduce((result, { path, createsIfMissing }) => {
-      if (createsIfMissing && !getTracedValue(result, path))
-        return setInTracedMap(result, path, change({ kind: 'scalar', value: '', location: object.location }))
-      const updatedObject = mapField(result, path, change)
-      return updatedObject.kind === 'map' ? updatedObject : result
-    }, object)
+  if (extraFields.length === 0) return object
+  const objectType = parseGroupVersionKind(object)
+  const fieldsOfObject = extraFields.filter((field) => fitsType(field, objectType))
+  let updatedObject = object
+  for (const { path, createsIfMissing } of fieldsOfObject) {
+    if (createsIfMissing && !getTracedValue(updatedObject, path)) {
+      const emptyText: TracedScalar = { kind: 'scalar', value: '', location: object.location }
+      updatedObject = setInTracedMap(updatedObject, path, update(emptyText))
+    } else {
+      // Only scalars are replaced, so the result is still a map.
+      updatedObject = mapField(updatedObject, path, update) as TracedMap
+    }
+  }
+  return updatedObject
 }
 
-/** Lists the labels and annotations for all objects, each as a map with the key `labels` or `annotations`. */
+/**
+ * Lists the labels and annotations for all objects, such as `[{ labels: { team: 'a' } }, { annotations: {
+ * owner: 'b' } }]`.
+ */
 function listMetadataAdditions(kustomization: TracedMap): readonly TracedMap[] {
   const { location } = kustomization
-  const pairs = [
-    ['labels', getTracedMap(kustomization, ['commonLabels'])] as const,
-    ...getTracedItems(kustomization, ['labels']).map(
-      (item) => ['labels', getTracedValue(item, ['pairs'])] as const,
-    ),
-    ['annotations', getTracedMap(kustomization, ['commonAnnotations'])] as const,
-  ]
-  return pairs.flatMap(([field, map]) =>
-    map?.kind === 'map' ? [createTracedMap(location, [[field, map]])] : [],
-  )
+  const labelMaps = [
+    getTracedMap(kustomization, ['commonLabels']),
+    ...getTracedItems(kustomization, ['labels']).map((entry) => getTracedMap(entry, ['pairs'])),
+  ].filter((labels) => labels !== null)
+  const additions = labelMaps.map((labels) => createTracedMapFromFields(location, { labels }))
+  const annotations = getTracedMap(kustomization, ['commonAnnotations'])
+  if (annotations) additions.push(createTracedMapFromFields(location, { annotations }))
+  return additions
+}
+
+function addMetadata(resource: Resource, metadataAdditions: readonly TracedMap[]): Resource {
+  const object = metadataAdditions.reduce(addLabelsAndAnnotations, resource.object)
+  return object === resource.object ? resource : { ...resource, object }
 }

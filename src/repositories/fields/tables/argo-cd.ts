@@ -1,7 +1,6 @@
 import { buildIgnoreDifferences } from '../../../core/exchange/installers/argo-cd/application.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
-  getTracedItems,
   getStringOrEmpty,
   getStringList,
   type TracedValue,
@@ -17,38 +16,61 @@ import {
 } from './field-table.ts'
 import { createObjectTable, syncOptions } from './metadata.ts'
 
-// Gives each field of Argo CD's objects a role, which says what a change of it means for a release. `input`:
-// we compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to
-// the files or the chart. `policy`: it decides removals or syncs. `unchecked`: its effect is unknown.
-// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
+// Gives each field of Argo CD's objects a role, which says what a change of the field means for a release:
+// - `input`, `version`: we compute the release's name, values or chart version from it, and compare the
+//   result.
+// - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
+// - `origin`: it leads to the files or the chart, so a change has an unknown effect.
+// - `policy`: it decides removals or syncs, so a change is mentioned.
+// - `harmless`: a change is ignored.
+// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
+//   the second argument of `harmlessIfOneOfElse`.
 
 /**
- * Lists the expressions with which our downloads ignore fields that Kubernetes fills in. The sample values
- * turn on the features that need them.
+ * Lists the jq expressions in the `ignoreDifferences` of an Application that this wizard generates. They only
+ * ignore fields that Kubernetes fills in.
  */
-const listDefaultedFields = (): readonly unknown[] =>
-  read
-    .objectList(
-      buildIgnoreDifferences('', {
-        controlPlane: { service: { spec: { type: 'NodePort' } }, tlsRoute: { enabled: true } },
-      }),
-      ['ignoreDifferences'],
-    )
+function listWizardIgnoreExpressions(): readonly unknown[] {
+  const anyName = ''
+  const valuesThatNeedAllExpressions = {
+    controlPlane: { service: { spec: { type: 'NodePort' } }, tlsRoute: { enabled: true } },
+  }
+  const generatedSpec = buildIgnoreDifferences(anyName, valuesThatNeedAllExpressions)
+  return read
+    .objectList(generatedSpec, ['ignoreDifferences'])
     .flatMap((item) => read.list(item, ['jqPathExpressions']))
+}
 
-const hasOnlyKeys = (value: TracedValue, keys: readonly string[]): boolean =>
-  value.kind === 'map' && listTracedChildren(value).every(([key]) => keys.includes(key))
+function hasOnlyKeys(value: TracedValue, keys: readonly string[]): boolean {
+  return value.kind === 'map' && listTracedChildren(value).every(([key]) => keys.includes(key))
+}
 
-function classifyIgnoredDifferences(list: TracedValue): FieldRole {
-  const harmlessExpressions = listDefaultedFields()
+/** `ignoreDifferences` is harmless only if it ignores no more than this wizard's own Applications do. */
+function classifyIgnoreDifferences(list: TracedValue): FieldRole {
+  if (list.kind !== 'list') return 'unchecked'
+  const harmlessExpressions = listWizardIgnoreExpressions()
   const isHarmless = (item: TracedValue): boolean =>
     hasOnlyKeys(item, ['group', 'kind', 'name', 'jqPathExpressions']) &&
     getStringList(item, ['jqPathExpressions']).every((expression) => harmlessExpressions.includes(expression))
-  return list.kind === 'list' && getTracedItems(list, []).every(isHarmless) ? 'harmless' : 'unchecked'
+  return list.items.every(isHarmless) ? 'harmless' : 'unchecked'
 }
 
-const application: FieldTable = {
-  // Each source has a table of its own.
+/**
+ * `automated` gets one role as a whole, because even an empty map turns automatic syncs on. A key that we do
+ * not know makes it `unchecked`.
+ */
+function classifyAutomatedSync(automated: TracedValue): FieldRole {
+  return hasOnlyKeys(automated, ['allowEmpty', 'enabled', 'prune', 'selfHeal']) ? 'policy' : 'unchecked'
+}
+
+/** Argo CD's finalizer decides whether the resources are deleted together with the Application. */
+function classifyFinalizer(finalizer: TracedValue): FieldRole {
+  const finalizerName = getStringOrEmpty(finalizer, [])
+  return finalizerName.startsWith('resources-finalizer.argocd.argoproj.io') ? 'policy' : 'unchecked'
+}
+
+const applicationSpecFields: FieldTable = {
+  // The fields of each source are classified separately, by `chartSource` or `gitSource` below.
   source: 'input',
   sources: 'input',
   project: 'origin',
@@ -58,31 +80,26 @@ const application: FieldTable = {
     name: harmlessIfOneOfElse(['in-cluster'], 'origin'),
   },
   syncPolicy: {
-    // An empty map already turns automatic syncs on, so this counts as one field.
-    automated: (value) =>
-      hasOnlyKeys(value, ['allowEmpty', 'enabled', 'prune', 'selfHeal']) ? 'policy' : 'unchecked',
+    automated: classifyAutomatedSync,
     syncOptions,
     retry: 'harmless',
   },
-  ignoreDifferences: classifyIgnoredDifferences,
+  ignoreDifferences: classifyIgnoreDifferences,
   info: 'harmless',
   revisionHistoryLimit: 'harmless',
 }
 
-const applicationSet: FieldTable = {
-  // The Applications that it generates are compared.
+const applicationSetSpecFields: FieldTable = {
+  // Instead of the template, the Applications that it generates are compared before and after the change.
   template: 'input',
   ...assignRoleToFields('folder-input', ['generators', 'goTemplate', 'goTemplateOptions', 'templatePatch']),
   syncPolicy: assignRoleToFields('policy', ['applicationsSync', 'preserveResourcesOnDeletion']),
   strategy: { type: harmlessIfOneOfElse(['AllAtOnce']) },
 }
 
-const finalizers: FieldTable = {
-  '*': (value) =>
-    getStringOrEmpty(value, []).startsWith('resources-finalizer.argocd.argoproj.io') ? 'policy' : 'unchecked',
-}
+const argoMetadataFields: FieldTable = { finalizers: { '*': classifyFinalizer } }
 
-const source: FieldTable = {
+const commonSourceFields: FieldTable = {
   repoURL: 'origin',
   name: 'harmless',
   ...assignRoleToFields('folder-input', ['path', 'ref']),
@@ -109,13 +126,15 @@ const source: FieldTable = {
 }
 
 /**
- * The fields of Argo CD, by kind and for the two kinds of source. Source: argoproj/argo-cd 3.5,
+ * The roles of the fields of Argo CD's objects, and of their sources. Source: argoproj/argo-cd 3.5,
  * manifests/crds.
  * @checked 2026-12-29
  */
 export const argoTables = {
-  Application: createObjectTable(application, { finalizers }),
-  ApplicationSet: createObjectTable(applicationSet, { finalizers }),
-  chartSource: { ...source, chart: 'origin', targetRevision: roleUnlessPlaceholder('version') },
-  gitSource: { ...source, targetRevision: harmlessIfOneOfElse(['HEAD'], 'origin') },
+  // These two keys are Kubernetes kinds.
+  Application: createObjectTable(applicationSpecFields, argoMetadataFields),
+  ApplicationSet: createObjectTable(applicationSetSpecFields, argoMetadataFields),
+  // A source of an Application has either a chart, or files from Git.
+  chartSource: { ...commonSourceFields, chart: 'origin', targetRevision: roleUnlessPlaceholder('version') },
+  gitSource: { ...commonSourceFields, targetRevision: harmlessIfOneOfElse(['HEAD'], 'origin') },
 } as const satisfies Record<string, FieldTable>

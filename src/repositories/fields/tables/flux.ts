@@ -7,15 +7,21 @@ import {
 } from './field-table.ts'
 import { createObjectTable, labelAndAnnotationTable } from './metadata.ts'
 
-// Gives each field of Flux's objects a role, which says what a change of it means for a release. `input`: we
-// compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to the
-// files or the chart. `policy`: it decides removals or rollbacks. `host`: it selects the host cluster.
-// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
+// Gives each field of Flux's objects a role, which says what a change of the field means for a release:
+// - `input`, `version`: we compute the release's name, values or chart version from it, and compare the
+//   result.
+// - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
+// - `origin`: it leads to the files or the chart, so a change has an unknown effect.
+// - `policy`: it decides removals or rollbacks, so a change is mentioned.
+// - `host`: it selects the host cluster.
+// - `harmless`: a change is ignored.
+// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
+//   the second argument of `harmlessIfOneOfElse`, which compares values as text.
 
 const commonMetadata: FieldTable = { annotations: labelAndAnnotationTable, labels: labelAndAnnotationTable }
 
 /** The fields that say how a source is reached and verified. */
-const access = assignRoleToFields('origin', [
+const sourceAccessFields = assignRoleToFields('origin', [
   'accessFrom',
   'certSecretRef',
   'insecure',
@@ -27,15 +33,15 @@ const access = assignRoleToFields('origin', [
   'verify',
 ])
 
-const source: FieldTable = {
-  ...access,
+const commonSourceFields: FieldTable = {
+  ...sourceAccessFields,
   provider: harmlessIfOneOfElse(['generic'], 'origin'),
   suspend: uncheckedUnlessFalse,
   interval: 'harmless',
   timeout: 'harmless',
 }
 
-const chart: FieldTable = {
+const chartSpecFields: FieldTable = {
   chart: 'origin',
   sourceRef: 'origin',
   verify: 'origin',
@@ -46,8 +52,11 @@ const chart: FieldTable = {
   interval: 'harmless',
 }
 
-/** Fields that all Helm actions have. The chart has no CRDs. */
-const action: FieldTable = {
+/**
+ * The fields that `install`, `upgrade`, `rollback` and `uninstall` share. `crds` is harmless, because the
+ * chart has no CRDs.
+ */
+const helmActionFields: FieldTable = {
   ...assignRoleToFields('harmless', [
     'cleanupOnFail',
     'crds',
@@ -65,7 +74,7 @@ const action: FieldTable = {
   serverSideApply: harmlessIfOneOfElse(['auto']),
 }
 
-const helmRelease: FieldTable = {
+const helmReleaseSpecFields: FieldTable = {
   ...assignRoleToFields(roleUnlessPlaceholder('input'), [
     'releaseName',
     'storageNamespace',
@@ -73,7 +82,7 @@ const helmRelease: FieldTable = {
   ]),
   values: 'input',
   valuesFrom: assignRoleToFields('input', ['kind', 'literal', 'name', 'optional', 'targetPath', 'valuesKey']),
-  chart: { metadata: commonMetadata, spec: chart },
+  chart: { metadata: commonMetadata, spec: chartSpecFields },
   chartRef: 'origin',
   kubeConfig: 'host',
   suspend: uncheckedUnlessFalse,
@@ -82,14 +91,14 @@ const helmRelease: FieldTable = {
     enable: uncheckedUnlessFalse,
     ...assignRoleToFields('harmless', ['filters', 'ignoreFailures', 'timeout']),
   },
-  // These have no effect once the release is installed.
+  // The fields of `install` have no effect once the release is installed.
   install: {
-    ...action,
+    ...helmActionFields,
     ...assignRoleToFields('harmless', ['createNamespace', 'remediation', 'skipCRDs', 'strategy']),
     replace: uncheckedUnlessFalse,
   },
   upgrade: {
-    ...action,
+    ...helmActionFields,
     chartNameChangeStrategy: 'policy',
     preserveValues: harmlessIfOneOfElse(['false'], 'policy'),
     remediation: {
@@ -99,8 +108,12 @@ const helmRelease: FieldTable = {
     },
     strategy: { name: 'policy', retryInterval: 'harmless' },
   },
-  rollback: { ...action, recreate: uncheckedUnlessFalse },
-  uninstall: { ...action, deletionPropagation: harmlessIfOneOfElse(['background']), keepHistory: 'harmless' },
+  rollback: { ...helmActionFields, recreate: uncheckedUnlessFalse },
+  uninstall: {
+    ...helmActionFields,
+    deletionPropagation: harmlessIfOneOfElse(['background']),
+    keepHistory: 'harmless',
+  },
   ...assignRoleToFields('harmless', [
     'dependsOn',
     'healthCheckExprs',
@@ -112,7 +125,7 @@ const helmRelease: FieldTable = {
   ]),
 }
 
-const kustomization: FieldTable = {
+const kustomizationSpecFields: FieldTable = {
   ...assignRoleToFields('input', [
     'components',
     'ignoreMissingComponents',
@@ -150,7 +163,7 @@ const kustomization: FieldTable = {
   ]),
 }
 
-const resourceSet: FieldTable = {
+const resourceSetSpecFields: FieldTable = {
   resources: 'input',
   ...assignRoleToFields('folder-input', ['inputs', 'resourcesTemplate']),
   steps: { resources: 'input', resourcesTemplate: 'folder-input', name: 'harmless', timeout: 'harmless' },
@@ -160,7 +173,7 @@ const resourceSet: FieldTable = {
   wait: 'harmless',
 }
 
-const fluxInstance: FieldTable = {
+const fluxInstanceSpecFields: FieldTable = {
   sync: {
     path: 'input',
     ...assignRoleToFields('origin', ['kind', 'name', 'provider', 'pullSecret', 'ref', 'url']),
@@ -186,22 +199,25 @@ const fluxInstance: FieldTable = {
  * @checked 2026-12-29
  */
 export const fluxTables: Readonly<Record<string, FieldTable>> = {
-  HelmRelease: createObjectTable(helmRelease),
-  Kustomization: createObjectTable(kustomization),
-  ResourceSet: createObjectTable(resourceSet),
-  FluxInstance: createObjectTable(fluxInstance),
-  HelmChart: createObjectTable({ ...chart, suspend: uncheckedUnlessFalse }),
-  HelmRepository: createObjectTable({ ...source, type: harmlessIfOneOfElse(['default'], 'origin') }),
+  HelmRelease: createObjectTable(helmReleaseSpecFields),
+  Kustomization: createObjectTable(kustomizationSpecFields),
+  ResourceSet: createObjectTable(resourceSetSpecFields),
+  FluxInstance: createObjectTable(fluxInstanceSpecFields),
+  HelmChart: createObjectTable({ ...chartSpecFields, suspend: uncheckedUnlessFalse }),
+  HelmRepository: createObjectTable({
+    ...commonSourceFields,
+    type: harmlessIfOneOfElse(['default'], 'origin'),
+  }),
   OCIRepository: createObjectTable({
-    ...source,
+    ...commonSourceFields,
     ...assignRoleToFields('origin', ['ignore', 'layerSelector', 'ref']),
   }),
   GitRepository: createObjectTable({
-    ...source,
+    ...commonSourceFields,
     ...assignRoleToFields('origin', ['ignore', 'include', 'recurseSubmodules', 'ref', 'sparseCheckout']),
   }),
   Bucket: createObjectTable({
-    ...source,
+    ...commonSourceFields,
     ...assignRoleToFields('origin', ['bucketName', 'endpoint', 'ignore', 'prefix', 'region', 'sts']),
   }),
 }
@@ -210,7 +226,7 @@ export const fluxTables: Readonly<Record<string, FieldTable>> = {
  * An OCIRepository that has the chart, and not the files of a Kustomization. Its tag is the chart version.
  */
 export const ociChartTable: FieldTable = createObjectTable({
-  ...source,
+  ...commonSourceFields,
   ...assignRoleToFields('origin', ['ignore', 'layerSelector']),
   ref: { ...assignRoleToFields(roleUnlessPlaceholder('version'), ['semver', 'tag']), digest: 'origin' },
 })

@@ -6,13 +6,18 @@ import {
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
-// Gives each field of a Helmfile a role, which says what a change of it means for a release. `input`: we
-// compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to the
-// files or the chart. `policy`: it decides removals. `host`: it selects the host cluster.
-// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
+// Gives each field of a Helmfile a role, which says what a change of the field means for a release:
+// - `input`, `version`: we compute the release's values or chart version from it, and compare the result.
+// - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
+// - `origin`: a change has an unknown effect, usually because the field leads to the files or the chart.
+// - `policy`: it decides removals, so a change is mentioned.
+// - `host`: it selects the host cluster.
+// - `harmless`: a change is ignored.
+// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
+//   the second argument of `harmlessIfOneOfElse`, which compares values as text.
 
 /** The fields that a release can also get from `helmDefaults`. */
-const defaults: FieldTable = {
+const helmDefaultsFields: FieldTable = {
   kubeContext: 'host',
   keyring: 'origin',
   ...assignRoleToFields(harmlessIfOneOfElse(['false'], 'origin'), [
@@ -59,11 +64,12 @@ const defaults: FieldTable = {
   ]),
 }
 
-const release: FieldTable = {
-  ...defaults,
+const releaseFields: FieldTable = {
+  ...helmDefaultsFields,
   ...assignRoleToFields('input', ['set', 'setString', 'setTemplate', 'values']),
   version: roleUnlessPlaceholder('version'),
-  // If both versions have a name and a namespace, a change is a replacement and never gets this far.
+  // A changed name or namespace is normally reported as a replaced release, without a comparison of fields.
+  // Its role only matters if the old or the new one is not known.
   ...assignRoleToFields('origin', ['chart', 'name', 'namespace']),
   installed: (value) => {
     if (value.kind !== 'scalar' || typeof value.value !== 'boolean') return 'unchecked'
@@ -84,8 +90,8 @@ const release: FieldTable = {
   missingFileHandler: harmlessIfOneOfElse(['Error']),
 }
 
-const file: FieldTable = {
-  // These have tables of their own, or are merged into the release.
+const topLevelFields: FieldTable = {
+  // These sections are compared with tables of their own, or are merged into the release first.
   ...assignRoleToFields('input', [
     'defaultInherit',
     'environments',
@@ -94,7 +100,7 @@ const file: FieldTable = {
     'repositories',
     'templates',
   ]),
-  // A field that uses these is compared together with them.
+  // These state values are compared as part of each template or `condition` that reads them.
   values: 'input',
   bases: 'folder-input',
   kubeContext: 'host',
@@ -108,9 +114,9 @@ const file: FieldTable = {
  * @checked 2026-12-29
  */
 export const helmfileTables = {
-  release,
-  defaults,
-  file,
+  release: releaseFields,
+  defaults: helmDefaultsFields,
+  file: topLevelFields,
   repository: {
     name: 'input',
     ...assignRoleToFields('origin', [
@@ -130,8 +136,9 @@ export const helmfileTables = {
       'verify',
     ]),
   },
-  // The files do not show which environment is used, so another context may or may not concern this release.
   environment: {
+    // The files do not show which environment is used, so we do not know whether this context selects the
+    // host cluster of the release. That is why its role is not `host`.
     kubeContext: 'origin',
     ...assignRoleToFields('input', ['mergeStrategy', 'secrets', 'values']),
     ...assignRoleToFields('harmless', ['missingFileHandler', 'missingFileHandlerConfig']),

@@ -5,16 +5,21 @@ import {
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
-// Gives the metadata of Flux and Argo CD objects a role, which says what a change of it means for a release.
-// `input`: we compute the release from it. `policy`: it decides removals or syncs. `unchecked`: its effect is
-// unknown. `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values, and `*` stands
-// for all other keys.
+// Gives each field in the metadata of Flux and Argo CD objects a role, which says what a change of the field
+// means for a release:
+// - `input`: we compute the release from it, and compare the result.
+// - `policy`: it decides removals or syncs, so a change is mentioned.
+// - `harmless`: a change is ignored.
+// - `unchecked`: its effect is unknown. `harmlessIfOneOfElse` gives this role to all values that it does not
+//   list.
+//
+// In a table, `*` stands for all other keys.
 
 /** Matches the keys that belong to Flux, Argo CD or Helm, such as `kustomize.toolkit.fluxcd.io/force`. */
-const toolKey = /^(?:[\w-]+\.)*(?:fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io|helm\.sh)\//
+const toolKeyPattern = /^(?:[\w-]+\.)*(?:fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io|helm\.sh)\//
 
 /** Matches the keys that only send notifications or change what Argo CD displays. */
-const displayKey =
+const displayKeyPattern =
   /^(?:(?:link|notice|pref)\.argocd\.argoproj|notifications\.argoproj|event\.toolkit\.fluxcd)\.io\//
 
 /**
@@ -47,6 +52,8 @@ export const syncOptions: FieldTable = {
  * @checked 2026-12-29
  */
 export const labelAndAnnotationTable: FieldTable = {
+  // The text of this annotation, such as `Prune=false,Replace=true`, is split into options, which count as
+  // fields.
   'argocd.argoproj.io/sync-options': { ...syncOptions, Prune: 'policy', Delete: 'policy' },
   ...assignRoleToFields('policy', [
     'fluxcd.controlplane.io/prune',
@@ -82,10 +89,13 @@ export const labelAndAnnotationTable: FieldTable = {
     'resourceset.fluxcd.controlplane.io/name',
     'resourceset.fluxcd.controlplane.io/namespace',
   ]),
-  '*': (_, key) => (toolKey.test(key) && !displayKey.test(key) ? 'unchecked' : 'harmless'),
+  '*': (_, key) => {
+    const mayControlTool = toolKeyPattern.test(key) && !displayKeyPattern.test(key)
+    return mayControlTool ? 'unchecked' : 'harmless'
+  },
 }
 
-const metadata: FieldTable = {
+const commonMetadataFields: FieldTable = {
   name: roleUnlessPlaceholder('input'),
   namespace: roleUnlessPlaceholder('input'),
   annotations: labelAndAnnotationTable,
@@ -103,15 +113,17 @@ const metadata: FieldTable = {
   ]),
 }
 
-/** Matches the API versions whose fields the tables describe. */
-const knownVersion = /\/v[12](?:(?:alpha|beta)\d)?$/
+/** Matches the end of the API versions whose fields the tables describe, such as `/v2` or `/v1beta1`. */
+const knownApiVersionPattern = /\/v[12](?:(?:alpha|beta)\d)?$/
 
 /** Creates the table for a whole Kubernetes object from the table of its `spec`. */
-export const createObjectTable = (spec: FieldTable, ownMetadata: FieldTable = {}): FieldTable => ({
-  apiVersion: (value) =>
-    value.kind === 'scalar' && knownVersion.test(String(value.value)) ? 'harmless' : 'unchecked',
-  kind: 'input',
-  metadata: { ...metadata, ...ownMetadata },
-  spec,
-  status: 'harmless',
-})
+export function createObjectTable(specFields: FieldTable, extraMetadataFields: FieldTable = {}): FieldTable {
+  return {
+    apiVersion: (value) =>
+      value.kind === 'scalar' && knownApiVersionPattern.test(String(value.value)) ? 'harmless' : 'unchecked',
+    kind: 'input',
+    metadata: { ...commonMetadataFields, ...extraMetadataFields },
+    spec: specFields,
+    status: 'harmless',
+  }
+}

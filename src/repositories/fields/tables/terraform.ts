@@ -6,20 +6,27 @@ import {
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
-// Gives each argument of Terraform's blocks a role, which says what a change of it means for a release.
-// `input`: we compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it
-// leads to the files or the chart. `policy`: it decides removals or rollbacks. `host`: it selects the host
-// cluster. `harmlessIfOneOfElse` makes an argument harmless while it has one of the listed values.
+// Gives each argument of Terraform's blocks a role, which says what a change of the argument means for a
+// release:
+// - `input`, `version`: we compute the release's values or chart version from it, and compare the result.
+// - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
+// - `origin`: it says how the chart, the files or the cluster are reached, so a change has an unknown effect.
+// - `policy`: it decides removals or rollbacks, so a change is mentioned.
+// - `host`: it selects the host cluster.
+// - `harmless`: a change is ignored.
+// - `unchecked`: its effect is unknown. This is the role of an argument that is not listed, and the default
+//   of the second argument of `harmlessIfOneOfElse`, which compares values as text.
 
 const loopArguments = assignRoleToFields('folder-input', ['count', 'for_each'])
 
-const release: FieldTable = {
+const helmReleaseArguments: FieldTable = {
   ...loopArguments,
   ...assignRoleToFields('input', ['set', 'set_list', 'set_sensitive', 'set_wo', 'values']),
   version: roleUnlessPlaceholder('version'),
   provider: 'host',
   ...assignRoleToFields('origin', [
-    // If both versions have a name and a namespace, a change is a replacement and never gets this far.
+    // A changed name or namespace is normally reported as a replaced release, without a comparison of
+    // arguments. Its role only matters if the old or the new one is not known.
     'name',
     'namespace',
     'chart',
@@ -69,7 +76,7 @@ const release: FieldTable = {
   ]),
 }
 
-const provider: FieldTable = {
+const helmProviderArguments: FieldTable = {
   alias: 'input',
   kubernetes: {
     ...assignRoleToFields('host', [
@@ -110,8 +117,8 @@ const provider: FieldTable = {
  * @checked 2026-12-29
  */
 export const terraformTables = {
-  release,
-  provider,
+  release: helmReleaseArguments,
+  provider: helmProviderArguments,
   // The other arguments of a module in the repository are filled into its release, and are compared there.
   localModule: {
     ...loopArguments,
@@ -119,9 +126,9 @@ export const terraformTables = {
     depends_on: 'harmless',
     '*': 'input',
   },
-  // We assume that a module from elsewhere passes these arguments to a helm_release.
+  // We assume that a module from outside the repository passes these arguments to a helm_release.
   otherModule: {
-    ...release,
+    ...helmReleaseArguments,
     chart_name: 'origin',
     chart_version: roleUnlessPlaceholder('version'),
     module_version: 'origin',

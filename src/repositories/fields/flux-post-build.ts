@@ -1,0 +1,162 @@
+import { t } from '../../i18n/index.ts'
+import type { JsonObject } from '../../core/text/json.ts'
+import { expandVariables } from '../evaluate/flux/expand-variables.ts'
+import { getStringOrEmpty, getTracedValue, traceJson, walkTracedLeaves } from '../evaluate/traced.ts'
+import {
+  describeConcernedSettings,
+  readHelmReleaseField,
+  reportFluxField,
+  reportHelmReleaseField,
+  triggersHelmUpgrade,
+} from './flux-fields.ts'
+import type { InstallerComparison } from './installer-comparison.ts'
+import { type InstallerDefinition, type InstallerObject, serialiseValue } from './installer-object.ts'
+import {
+  createEffectVerdict,
+  createHarmlessVerdict,
+  createUnknownVerdict,
+  type InstallerChange,
+} from './installer-report.ts'
+
+// A Flux Kustomization with `postBuild` replaces each `${name}` in the objects that it applies, also in the
+// values of a HelmRelease. This file reports how a change is affected by that substitution, which can damage
+// a script in the values.
+
+const postBuildPath = ['spec', 'postBuild']
+const substituteAnnotationPath = ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']
+
+/** Matches the start of a variable with a default, such as `${name:=default}`. */
+const variableWithDefaultPattern = /\$\{\w+:?[-=]/
+
+/** The `postBuild` fields of all Kustomizations that apply a release. */
+interface PostBuild {
+  /** The Kustomization with `postBuild` that is nearest to the release. */
+  readonly kustomization: InstallerObject
+  /** All of the fields as one text, for comparison. */
+  readonly fingerprint: string
+}
+
+interface SettingText {
+  readonly path: string
+  readonly text: string
+}
+
+/**
+ * Returns the report's entry about the substitution, or null if the substitution does not affect the change.
+ */
+export function checkPostBuild(comparison: InstallerComparison): InstallerChange | null {
+  const { isWholeFolderEvaluated } = comparison.after.definition
+  return isWholeFolderEvaluated ? comparePostBuilds(comparison) : checkRemovedAnnotation(comparison)
+}
+
+/**
+ * In an evaluated folder, the variables are already filled in, so their effect shows in the values of both
+ * sides.
+ */
+function comparePostBuilds(comparison: InstallerComparison): InstallerChange | null {
+  const { before, after } = comparison
+  const oldPostBuild = findPostBuild(before.definition)
+  const newPostBuild = findPostBuild(after.definition)
+  const latestPostBuild = newPostBuild ?? oldPostBuild
+  if (!latestPostBuild) return null
+
+  const isPostBuildChanged = oldPostBuild?.fingerprint !== newPostBuild?.fingerprint
+  const isAddedOrRemoved = !oldPostBuild || !newPostBuild
+  const damagedPaths = newPostBuild ? listDamagedPaths(comparison, { isPostBuildChanged }) : []
+  const isDamaging = damagedPaths.length > 0
+  // A changed variable that only another release uses is not a change of this release.
+  const affectsRelease =
+    isDamaging || isAddedOrRemoved || (isPostBuildChanged && triggersHelmUpgrade(comparison))
+  if (!affectsRelease) return null
+
+  return reportFluxField({
+    field: { object: latestPostBuild.kustomization, path: postBuildPath },
+    installer: newPostBuild ? after.definition : before.definition,
+    oldText: oldPostBuild ? t`set` : t`not set`,
+    newText: describeNewPostBuild(oldPostBuild, newPostBuild),
+    verdict: isDamaging
+      ? createEffectVerdict('variables-replaced', describeConcernedSettings(damagedPaths))
+      : createHarmlessVerdict(t`The values are compared with its variables filled in.`),
+  })
+}
+
+function findPostBuild({ objects }: InstallerDefinition): PostBuild | null {
+  let nearestKustomization: InstallerObject | null = null
+  const fieldTexts: string[] = []
+  for (const object of objects) {
+    const field = getTracedValue(object.content, postBuildPath)
+    if (object.kind !== 'Kustomization' || !field) continue
+    nearestKustomization ??= object
+    fieldTexts.push(serialiseValue(field))
+  }
+  if (!nearestKustomization) return null
+  return { kustomization: nearestKustomization, fingerprint: fieldTexts.join() }
+}
+
+function describeNewPostBuild(oldPostBuild: PostBuild | null, newPostBuild: PostBuild | null): string {
+  if (!newPostBuild) return t`not set`
+  const isEdited = oldPostBuild !== null && oldPostBuild.fingerprint !== newPostBuild.fingerprint
+  return isEdited ? t`changed` : t`set`
+}
+
+/** Lists the settings in which Flux now replaces a `${…}` that has no value, or that belongs to a script. */
+function listDamagedPaths(
+  { before, after }: InstallerComparison,
+  { isPostBuildChanged }: { readonly isPostBuildChanged: boolean },
+): readonly string[] {
+  const newTextsByPath = new Map(listSettingTexts(after.values).map(({ path, text }) => [path, text]))
+  const isDamaged = ({ path, text: oldText }: SettingText): boolean => {
+    const newText = newTextsByPath.get(path)
+    const hasLostVariable = newText !== undefined && countVariables(newText) < countVariables(oldText)
+    if (!hasLostVariable) return false
+    // The variables of a script are meant for the shell, so Flux should replace none of them.
+    const isScript = oldText.includes('\n')
+    if (isScript) return newText === expandAsUnset(oldText) || isPostBuildChanged
+    // In other texts, a default shows that the variable may be unset.
+    if (variableWithDefaultPattern.test(oldText)) return false
+    return newText === expandAsUnset(oldText)
+  }
+  return listSettingTexts(before.values)
+    .filter(isDamaged)
+    .map(({ path }) => path)
+}
+
+/** `{ a: { b: 1 } }` gives `[{ path: 'a.b', text: '1' }]`. */
+function listSettingTexts(values: JsonObject): readonly SettingText[] {
+  // The walk needs values with a location, which does not matter here.
+  const tracedValues = traceJson(values, { file: '', line: 1 })
+  return [...walkTracedLeaves(tracedValues)].map(([path, leaf]) => ({
+    path,
+    text: getStringOrEmpty(leaf, []),
+  }))
+}
+
+function countVariables(text: string): number {
+  return text.split('${').length - 1
+}
+
+/** Returns what Flux makes of a text if none of its variables has a value. */
+function expandAsUnset(text: string): string {
+  return expandVariables(text, { get: () => undefined }).text
+}
+
+/**
+ * A single file does not show whether its Kustomization has `postBuild`. It only shows that the annotation
+ * that turns substitution off is removed.
+ */
+function checkRemovedAnnotation(comparison: InstallerComparison): InstallerChange | null {
+  const { before, after } = comparison
+  const isAnnotationRemoved =
+    isSubstitutionDisabled(before.definition) && !isSubstitutionDisabled(after.definition)
+  if (!isAnnotationRemoved) return null
+  const hasVariables = JSON.stringify(after.values).includes('${')
+  if (!hasVariables) return null
+  const verdict = createUnknownVerdict(
+    t`If the Kustomization has postBuild, Flux now replaces the variables in the values.`,
+  )
+  return reportHelmReleaseField(comparison, substituteAnnotationPath, verdict)
+}
+
+function isSubstitutionDisabled(installer: InstallerDefinition): boolean {
+  return readHelmReleaseField(installer, substituteAnnotationPath) === 'disabled'
+}

@@ -1,0 +1,204 @@
+import { isSameJson } from '../../core/text/values/tree.ts'
+import { compareInstallersInRepository } from '../fields/compare-installers.ts'
+import type { InstallerComparison } from '../fields/installer-comparison.ts'
+import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
+import { type IdentityChange, compareIdentities } from './identity.ts'
+import type { ReleaseSnapshot } from './repository-state.ts'
+
+// Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
+// repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.
+
+/** The reason why the effect of a change on a virtual cluster is unknown. */
+export type UnknownReason =
+  // The repository is not fully evaluated before the change.
+  | 'old-state'
+  // The repository is not fully evaluated after the change.
+  | 'new-state'
+  // The text of an encrypted value changes.
+  | 'encrypted'
+  // The cluster refers to a different set of values that we cannot read, such as another Secret.
+  | 'references'
+  // Something that we could not evaluate changes: a variable of its script, or a gap in its file.
+  | 'inputs'
+
+/** How a change of the repository affects one virtual cluster. */
+export interface ClusterChange {
+  /** Null if the cluster is added. */
+  readonly before: ReleaseSnapshot | null
+  /** Null if the cluster is removed. */
+  readonly after: ReleaseSnapshot | null
+  /** This is `after`, or `before` for a removed cluster. */
+  readonly state: ReleaseSnapshot
+  /** The names of encrypted values whose text has changed. Their effect cannot be determined. */
+  readonly missing: readonly string[]
+  /** For a removed cluster: how the virtual cluster that replaces it differs. */
+  readonly identity: readonly IdentityChange[]
+  readonly unknown: readonly UnknownReason[]
+  /** The consequences of its installer's fields for the change. */
+  readonly installer: InstallerReport
+  /** Its Namespace is removed from Git, and nothing stops Flux or Argo CD from deleting it. */
+  readonly losesNamespace?: boolean
+}
+
+/** The ways in which gaps make the comparison of one virtual cluster uncertain. */
+export interface GapUncertainty {
+  /** If the cluster seems to be missing before the change, a gap may hide it. */
+  readonly mayBeHiddenBefore: boolean
+  /** If the cluster seems to be missing after the change, a gap may hide it. */
+  readonly mayBeHiddenAfter: boolean
+  /** A gap in the cluster's own file has changed. */
+  readonly hasChangedGapInFile: boolean
+}
+
+/**
+ * Compares a virtual cluster with its successor, which is null if there is none. Returns no change if the
+ * cluster stays as it is, and a removal and an addition if it is replaced.
+ * @param predictOwnerLoss predicts what happens to the cluster if a Flux Kustomization no longer applies it
+ */
+export function compareClusterSnapshots(
+  before: ReleaseSnapshot,
+  after: ReleaseSnapshot | null,
+  uncertainty: GapUncertainty,
+  predictOwnerLoss: InstallerComparison['findRemoval'],
+): readonly ClusterChange[] {
+  const isRemoved = !after || (hasInstaller(before) && hasNoInstaller(after))
+  if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
+  const isAdded = hasNoInstaller(before) && hasInstaller(after)
+  if (isAdded) return [reportOnlyNewCluster(after, uncertainty)]
+
+  // A snapshot that is not fully evaluated may lack its overlays. Comparing its values would show changes
+  // that nobody made, so only the other snapshot is reported, with an unknown effect.
+  if (isFullyEvaluated(before) && !isFullyEvaluated(after))
+    return [reportOnlyOldCluster(before, { mayBeHiddenAfter: true })]
+  if (!isFullyEvaluated(before) && isFullyEvaluated(after))
+    return [reportOnlyNewCluster(after, { mayBeHiddenBefore: true })]
+
+  // With another name, namespace or host cluster, the tool installs a different release.
+  const identityChanges = compareIdentities(before.identity, after.identity)
+  if (identityChanges.length > 0) {
+    const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
+    const addition = reportOnlyNewCluster(after, { mayBeHiddenBefore: false })
+    return [{ ...removal, identity: isFullyEvaluated(before) ? identityChanges : [] }, addition]
+  }
+
+  const update = reportUpdate(before, after, uncertainty, predictOwnerLoss)
+  return update ? [update] : []
+}
+
+/** Reports a cluster without a snapshot before the change. It is added, unless a gap hid it. */
+export function reportOnlyNewCluster(
+  cluster: ReleaseSnapshot,
+  { mayBeHiddenBefore }: Pick<GapUncertainty, 'mayBeHiddenBefore'>,
+): ClusterChange {
+  const addition: ClusterChange = { ...createEmptyChange(cluster), after: cluster }
+  if (!isFullyEvaluated(cluster)) return { ...addition, unknown: ['new-state'] }
+  return { ...addition, unknown: mayBeHiddenBefore ? ['old-state'] : [] }
+}
+
+/** Reports a cluster without a snapshot after the change. It is removed, unless a gap hides it. */
+function reportOnlyOldCluster(
+  cluster: ReleaseSnapshot,
+  { mayBeHiddenAfter }: Pick<GapUncertainty, 'mayBeHiddenAfter'>,
+): ClusterChange {
+  const removal: ClusterChange = { ...createEmptyChange(cluster), before: cluster }
+  if (!isFullyEvaluated(cluster)) return { ...removal, unknown: ['old-state'] }
+  return { ...removal, unknown: mayBeHiddenAfter ? ['new-state'] : [] }
+}
+
+function createEmptyChange(cluster: ReleaseSnapshot): ClusterChange {
+  return {
+    before: null,
+    after: null,
+    missing: [],
+    identity: [],
+    unknown: [],
+    installer: emptyInstallerReport,
+    state: cluster,
+  }
+}
+
+/** Compares a release that stays the same one. Returns null if nothing about it changes. */
+function reportUpdate(
+  before: ReleaseSnapshot,
+  after: ReleaseSnapshot,
+  { hasChangedGapInFile }: GapUncertainty,
+  predictOwnerLoss: InstallerComparison['findRemoval'],
+): ClusterChange | null {
+  const hasSameSettings = before.version === after.version && isSameJson(before.values, after.values)
+  const changedEncryptedNames = listChangedEncryptedNames(before, after)
+
+  const unknownReasons: UnknownReason[] = []
+  if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
+  if (!areSetsEqual(before.references, after.references)) unknownReasons.push('references')
+  const changesOnlyInGap = hasSameSettings && hasChangedGapInFile
+  if (changesOnlyInGap || !haveSameUnevaluatedInputs(before, after)) unknownReasons.push('inputs')
+
+  const losesNamespace = isNamespacePruned(before, after)
+  const installerReport = compareInstallersInRepository(before, after, predictOwnerLoss)
+  const isUnchanged =
+    hasSameSettings && unknownReasons.length === 0 && !losesNamespace && installerReport.changes.length === 0
+  if (isUnchanged) return null
+
+  if (!isFullyEvaluated(after)) unknownReasons.push('new-state')
+  return {
+    state: after,
+    before,
+    after,
+    missing: changedEncryptedNames,
+    identity: [],
+    installer: installerReport,
+    losesNamespace,
+    unknown: unknownReasons,
+  }
+}
+
+/** Lists the names of the encrypted values that both snapshots have, but with different texts. */
+function listChangedEncryptedNames(before: ReleaseSnapshot, after: ReleaseSnapshot): readonly string[] {
+  const names: string[] = []
+  for (const [name, newText] of after.encryptedTexts) {
+    const oldText = before.encryptedTexts.get(name)
+    if (oldText !== undefined && oldText !== newText) names.push(name)
+  }
+  return names
+}
+
+/**
+ * Checks whether the inputs that we could not evaluate, such as a script's variables, have the same text in
+ * both snapshots.
+ */
+function haveSameUnevaluatedInputs(before: ReleaseSnapshot, after: ReleaseSnapshot): boolean {
+  // A change of an evaluated file already shows in the values.
+  const evaluatedFilePaths = new Set([...before.evaluatedPaths, ...after.evaluatedPaths])
+  const summariseInputs = ({ unevaluatedInputs }: ReleaseSnapshot) =>
+    unevaluatedInputs
+      // The fingerprint is empty if everything was evaluated.
+      .filter((inputs) => inputs.text !== '')
+      .map((inputs) => ({
+        fingerprint: inputs.text,
+        unevaluatedFiles: inputs.files.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
+      }))
+  return isSameJson(summariseInputs(before), summariseInputs(after))
+}
+
+function isNamespacePruned(before: ReleaseSnapshot, after: ReleaseSnapshot): boolean {
+  const wasPrunable = before.isNamespacePrunable === true
+  const hasNamespaceLeftGit = after.isNamespacePrunable === undefined
+  return !hasNoInstaller(before) && wasPrunable && hasNamespaceLeftGit
+}
+
+function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): boolean {
+  return first.size === second.size && [...first].every((name) => second.has(name))
+}
+
+function hasInstaller({ isInstallerFound }: ReleaseSnapshot): boolean {
+  return isInstallerFound === true
+}
+
+function hasNoInstaller({ isInstallerFound }: ReleaseSnapshot): boolean {
+  return isInstallerFound === false
+}
+
+/** `isInstallerFound` is null if a gap may contain the installer of the cluster. */
+function isFullyEvaluated({ isInstallerFound }: ReleaseSnapshot): boolean {
+  return isInstallerFound !== null
+}

@@ -1,0 +1,93 @@
+import { groupItems } from '../../core/text/values/group-by.ts'
+import { compareIdentities } from './identity.ts'
+import type { ReleaseSnapshot } from './repository-state.ts'
+
+// Finds out which virtual cluster after a change of a repository is the successor of which one before it. The
+// `comparisonKey` of a cluster tells apart clusters of the same name. It is made of the file in which the
+// installation starts, and the host cluster.
+
+type GetKey = (cluster: ReleaseSnapshot) => string
+
+/** The progress of the matching. */
+interface Matching {
+  readonly oldClusters: readonly ReleaseSnapshot[]
+  readonly unmatchedNewClusters: Set<ReleaseSnapshot>
+  readonly successorByCluster: Map<ReleaseSnapshot, ReleaseSnapshot>
+}
+
+const keyByName: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
+const keyByNameAndComparisonKey: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.origin}`
+const keyByNameAndInstallerStatus: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.isInstallerFound}`
+const keyByFile: GetKey = (cluster) => `${cluster.origin} ${cluster.path}`
+/** Identifies the HelmRelease or Application that installs a cluster. */
+const keyByInstallerObject: GetKey = ({ identity, name, origin }) =>
+  `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${origin}`
+
+/** Maps each old virtual cluster to its successor. A cluster that is gone has no entry. */
+export function matchClusterSnapshots(
+  oldClusters: readonly ReleaseSnapshot[],
+  newClusters: readonly ReleaseSnapshot[],
+): ReadonlyMap<ReleaseSnapshot, ReleaseSnapshot> {
+  const matching: Matching = {
+    oldClusters,
+    unmatchedNewClusters: new Set(newClusters),
+    successorByCluster: new Map(),
+  }
+  // The most exact key goes first, so that a removed cluster is not paired with one of the same name on
+  // another host cluster.
+  for (const getKey of [keyByNameAndComparisonKey, keyByNameAndInstallerStatus, keyByName])
+    matchInOrder(matching, getKey)
+  for (const getKey of [keyByInstallerObject, keyByFile]) matchRenamedClusters(matching, getKey)
+  return matching.successorByCluster
+}
+
+/** Checks whether the file that installs a cluster has a loop whose items we could not determine. */
+export function hasUnknownLoop({ unevaluatedInputs }: ReleaseSnapshot): boolean {
+  return unevaluatedInputs.some(({ isLoop }) => isLoop)
+}
+
+/** Gives each unmatched old cluster the first unmatched new cluster with the same key. */
+function matchInOrder(matching: Matching, getKey: GetKey): void {
+  const newClustersByKey = groupItems([...matching.unmatchedNewClusters], getKey)
+  // Each group is reversed, so that `pop` takes its candidates in their original order.
+  const candidatesByKey = new Map([...newClustersByKey].map(([key, group]) => [key, group.toReversed()]))
+  for (const cluster of listUnmatchedOldClusters(matching)) {
+    const successor = candidatesByKey.get(getKey(cluster))?.pop()
+    if (successor) recordMatch(matching, cluster, successor)
+  }
+}
+
+/**
+ * If a key has exactly one unmatched cluster before the change and one after it, that cluster may have been
+ * renamed.
+ */
+function matchRenamedClusters(matching: Matching, getKey: GetKey): void {
+  const newClustersByKey = groupItems([...matching.unmatchedNewClusters], getKey)
+  const oldClustersByKey = groupItems(listUnmatchedOldClusters(matching), getKey)
+  for (const [key, oldGroup] of oldClustersByKey) {
+    const cluster = findOnlyCluster(oldGroup)
+    const successor = findOnlyCluster(newClustersByKey.get(key) ?? [])
+    if (cluster && successor && isRenamed(cluster, successor)) recordMatch(matching, cluster, successor)
+  }
+}
+
+function isRenamed(cluster: ReleaseSnapshot, successor: ReleaseSnapshot): boolean {
+  // A loop with unknown items can stand for any number of clusters, so these two may be unrelated.
+  if (hasUnknownLoop(cluster) || hasUnknownLoop(successor)) return false
+  // Two clusters only count as renamed if we can name what differs, such as the release name or the
+  // namespace.
+  return compareIdentities(cluster.identity, successor.identity).length > 0
+}
+
+function findOnlyCluster(clusters: readonly ReleaseSnapshot[]): ReleaseSnapshot | undefined {
+  return clusters.length === 1 ? clusters[0] : undefined
+}
+
+function listUnmatchedOldClusters({ oldClusters, successorByCluster }: Matching): readonly ReleaseSnapshot[] {
+  return oldClusters.filter((cluster) => !successorByCluster.has(cluster))
+}
+
+function recordMatch(matching: Matching, cluster: ReleaseSnapshot, successor: ReleaseSnapshot): void {
+  matching.successorByCluster.set(cluster, successor)
+  matching.unmatchedNewClusters.delete(successor)
+}
