@@ -42,7 +42,7 @@ export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): R
   // The Docker driver is local too, but needs no host cluster.
   const needsHostCluster = !findHostlessInstaller(target)
   const needsKindCluster = isLocal && needsHostCluster
-  const programs = listRequiredPrograms(target, needsKindCluster)
+  const programs = listRequiredPrograms(target, { needsKindCluster })
   const installScript = buildShellScript(formatProgramInstallScript(system, programs, chartVersion), 'posix')
   return (
     <Fold

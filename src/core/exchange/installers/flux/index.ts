@@ -11,40 +11,6 @@ import { writeFluxFleet } from './several.ts'
 // Describes Flux as an installer: the files that we write for it, and how it installs one virtual cluster or
 // a fleet of several.
 
-/**
- * Returns a Go template for the Secret with the kubeconfig through which Flux deploys into a virtual cluster.
- * Flux reads the key `value` if `secretRef` names no other. Source: Flux manual, "Kustomization",
- * "KubeConfig".
- */
-const formatKubeconfigSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
-metadata: {name: ${id}, namespace: flux-system}
-stringData:
-  value: |
-    apiVersion: v1
-    kind: Config
-    current-context: vcluster
-    contexts:
-    - {name: vcluster, context: {cluster: vcluster, user: vcluster}}
-    clusters:
-    - name: vcluster
-      cluster:
-        server: ${server}
-        ${isInsecure ? 'insecure-skip-tls-verify: true' : `certificate-authority-data: ${kubeconfigTemplates.ca}`}
-    users:
-    - name: vcluster
-      user:
-        ${hasToken ? `token: ${kubeconfigTemplates.token}` : `client-certificate-data: ${kubeconfigTemplates.certificate}\n        client-key-data: ${kubeconfigTemplates.key}`}`
-
-/**
- * With `exportKubeConfig.insecure`, vCluster exports no CA, and Flux still verifies the certificate. Sources:
- * loft-sh/vcluster pkg/setup/controllers.go@v0.36.1, fluxcd/pkg runtime/client/kubeconfig.go.
- */
-function describeKubeconfigUse({ id, isInsecure }: ClusterAccess): string {
-  const usage = t`In a Kustomization or HelmRelease in flux-system, set spec.kubeConfig.secretRef.name to ${id}.`
-  if (!isInsecure) return usage
-  return `${t`Flux cannot connect yet: exportKubeConfig.insecure removes the CA, and Flux ignores insecure-skip-tls-verify. Turn that setting off, or start the controllers of Flux with --insecure-kubeconfig-tls.`} ${usage}`
-}
-
 export const fluxTool: InstallerSupport = {
   names: {
     title: 'Flux',
@@ -69,7 +35,7 @@ export const fluxTool: InstallerSupport = {
     note: t`Flux reads the secret values from a Secret in the namespace of each virtual cluster. To keep that file in Git, encrypt it with SOPS.`,
     commands: formatCommandText('kubectl apply', ['--filename', secretObjectsFile]),
   }),
-  licenceDelivery: 'secret',
+  licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
   writeWorkloadDeployment: (access) => ({
     title: t`Let Flux deploy into the virtual cluster`,
     note: describeKubeconfigUse(access),
@@ -82,4 +48,47 @@ export const fluxTool: InstallerSupport = {
     getClusterInstallerFields: () => ({ name: 'vcluster' }),
   },
   operations: fluxOperations,
+}
+
+/**
+ * Returns the `metadata` and `stringData` of the Secret through which Flux reaches a virtual cluster. The
+ * result is a Go template: `kubeconfigTemplates` holds expressions such as `{{index .data "client-key"}}`,
+ * which kubectl fills in. Flux reads the key `value` if `secretRef` names no other. Source: Flux manual,
+ * "Kustomization", "KubeConfig".
+ */
+function formatKubeconfigSecret({ id: secretName, server, isInsecure, hasToken }: ClusterAccess): string {
+  const { ca, token, certificate, key } = kubeconfigTemplates
+  const tlsField = isInsecure ? 'insecure-skip-tls-verify: true' : `certificate-authority-data: ${ca}`
+  const credentialFields = hasToken
+    ? [`token: ${token}`]
+    : [`client-certificate-data: ${certificate}`, `client-key-data: ${key}`]
+  const indentedLineBreak = '\n        '
+  return `
+metadata: {name: ${secretName}, namespace: flux-system}
+stringData:
+  value: |
+    apiVersion: v1
+    kind: Config
+    current-context: vcluster
+    contexts:
+    - {name: vcluster, context: {cluster: vcluster, user: vcluster}}
+    clusters:
+    - name: vcluster
+      cluster:
+        server: ${server}
+        ${tlsField}
+    users:
+    - name: vcluster
+      user:
+        ${credentialFields.join(indentedLineBreak)}`
+}
+
+/** Tells the user how to refer to the kubeconfig Secret, and warns if Flux cannot connect with it. */
+function describeKubeconfigUse({ id: secretName, isInsecure }: ClusterAccess): string {
+  const usage = t`In a Kustomization or HelmRelease in flux-system, set spec.kubeConfig.secretRef.name to ${secretName}.`
+  if (!isInsecure) return usage
+  // With `exportKubeConfig.insecure`, vCluster exports no CA, and Flux still verifies the certificate.
+  // Sources: loft-sh/vcluster pkg/setup/controllers.go@v0.36.1, fluxcd/pkg runtime/client/kubeconfig.go.
+  const warning = t`Flux cannot connect yet: exportKubeConfig.insecure removes the CA, and Flux ignores insecure-skip-tls-verify. Turn that setting off, or start the controllers of Flux with --insecure-kubeconfig-tls.`
+  return `${warning} ${usage}`
 }

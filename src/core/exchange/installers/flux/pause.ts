@@ -7,48 +7,27 @@ import {
 import { assignShellVariable, chainCommands, shellCode } from '../../../text/shell/compose.ts'
 
 /**
- * Returns a command that verifies that Flux stays paused. It reconciles the Kustomization of a HelmRelease,
- * and fails unless the HelmRelease is still suspended afterwards. The Kustomization resets `suspend` only if
- * Git sets that field. Its name comes from the labels of the HelmRelease, because the user's files may not
- * show it.
+ * Returns a command that verifies that a HelmRelease stays paused. If Git sets `spec.suspend`, the
+ * Kustomization that applies the HelmRelease resets that field. So the command reconciles the Kustomization,
+ * and then fails unless `spec.suspend` is still true.
  *
- * Uses kubectl, because `flux reconcile` would fail on the health check of a broken release, and
+ * It uses kubectl, because `flux reconcile` would fail on the health check of a broken release, and
  * `flux suspend` can exit with 0 after an error (fluxcd/flux2 cmd/flux/suspend.go).
  */
 export function buildSuspendCheck({ name, namespace }: InstallerDetails): PrintedCommand {
   const helmRelease = [`helmrelease.helm.toolkit.fluxcd.io/${name}`, ['--namespace', namespace]] as const
-  const readLabel = (key: string): PrintedCommand =>
+  // The user's files may not show the Kustomization, but the labels of the HelmRelease name it.
+  const buildReadLabelCommand = (key: string): PrintedCommand =>
     buildShellCommand('kubectl get', ...helmRelease, [
       '--output',
       String.raw`jsonpath={.metadata.labels.kustomize\.toolkit\.fluxcd\.io/${key}}`,
     ])
-  // The shell variables `$owner` and `$place` hold the name and the namespace of the Kustomization.
-  const kustomization = [
-    wordWithShellVariables('kustomization.kustomize.toolkit.fluxcd.io/$owner'),
-    ['--namespace', wordWithShellVariables('$place')],
-  ] as const
-  const reconcileOwner = chainCommands(
-    assignShellVariable('place', readLabel('namespace')),
-    assignShellVariable('now', buildShellCommand('date', '+%Y%m%d-%H%M%S')),
-    buildShellCommand(
-      'kubectl annotate',
-      ...kustomization,
-      wordWithShellVariables('reconcile.fluxcd.io/requestedAt=$now'),
-      ['--overwrite'],
-      ['--field-manager', 'flux-client-side-apply'],
-    ),
-    buildShellCommand(
-      'kubectl wait',
-      ...kustomization,
-      ['--for', wordWithShellVariables('jsonpath={.status.lastHandledReconcileAt}=$now')],
-      ['--timeout', '10m'],
-    ),
-  )
-  const indentedLines = `\n${reconcileOwner.text}`.replaceAll('\n', '\n  ')
-  const indentedBody = { ...reconcileOwner, text: `${indentedLines}\n` }
+  const readKustomizationName = buildReadLabelCommand('name')
+  const readKustomizationNamespace = buildReadLabelCommand('namespace')
+  const reconcileKustomization = buildReconcileCommand(readKustomizationNamespace)
   return chainCommands(
-    assignShellVariable('owner', readLabel('name')),
-    shellCode`if test -n "$owner"; then${indentedBody}fi`,
+    assignShellVariable('owner', readKustomizationName),
+    shellCode`if test -n "$owner"; then${indentAsBlock(reconcileKustomization)}fi`,
     buildShellCommand(
       'kubectl wait',
       ...helmRelease,
@@ -57,4 +36,40 @@ export function buildSuspendCheck({ name, namespace }: InstallerDetails): Printe
     ),
     shellCode`echo paused`,
   )
+}
+
+/**
+ * Builds the command that asks Flux to reconcile the Kustomization whose name is in the shell variable
+ * `$owner`, and waits until Flux has done so.
+ */
+function buildReconcileCommand(readKustomizationNamespace: PrintedCommand): PrintedCommand {
+  const kustomizationRef = wordWithShellVariables('kustomization.kustomize.toolkit.fluxcd.io/$owner')
+  const namespaceOption = ['--namespace', wordWithShellVariables('$place')] as const
+  const requestReconciliation = buildShellCommand(
+    'kubectl annotate',
+    kustomizationRef,
+    namespaceOption,
+    wordWithShellVariables('reconcile.fluxcd.io/requestedAt=$now'),
+    ['--overwrite'],
+    ['--field-manager', 'flux-client-side-apply'],
+  )
+  const waitForReconciliation = buildShellCommand(
+    'kubectl wait',
+    kustomizationRef,
+    namespaceOption,
+    ['--for', wordWithShellVariables('jsonpath={.status.lastHandledReconcileAt}=$now')],
+    ['--timeout', '10m'],
+  )
+  return chainCommands(
+    assignShellVariable('place', readKustomizationNamespace),
+    assignShellVariable('now', buildShellCommand('date', '+%Y%m%d-%H%M%S')),
+    requestReconciliation,
+    waitForReconciliation,
+  )
+}
+
+/** Puts a command on indented lines of its own, to stand between `then` and `fi`. */
+function indentAsBlock(command: PrintedCommand): PrintedCommand {
+  const indentedText = command.text.replaceAll('\n', '\n  ')
+  return { ...command, text: `\n  ${indentedText}\n` }
 }

@@ -19,8 +19,16 @@ import { buildNamespaceObject, formatYamlDocuments } from '../shared/target.ts'
 
 // Writes the Flux files for a fleet: several virtual clusters that share one values file.
 
-const metadata = { name: 'vcluster' }
-const helmRelease = { apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata }
+/**
+ * The name of each object in the Kustomize base. For the Namespace it is a placeholder, which each overlay
+ * replaces.
+ */
+const baseObjectName = 'vcluster'
+const helmReleaseHeader = {
+  apiVersion: 'helm.toolkit.fluxcd.io/v2',
+  kind: 'HelmRelease',
+  metadata: { name: baseObjectName },
+}
 
 /**
  * Annotations that keep Flux from pruning an object when its file is deleted, and from substituting variables
@@ -31,83 +39,48 @@ const protectiveAnnotations = {
   'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
 }
 
+const configMapName = 'vcluster-values'
 const secretName = 'vcluster-secret-values'
+
 /**
  * With this label, Flux reconciles a HelmRelease as soon as the ConfigMap or Secret with its values changes.
  */
 const watchLabels = { 'reconcile.fluxcd.io/watch': 'Enabled' }
 
 /**
- * Returns the file, kept out of Git, with one Secret per virtual cluster. It also contains the Namespaces,
- * because it is applied before Flux creates them.
- */
-function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly TargetFile[] {
-  if (!getSecretValues) return []
-  const objects = fleet.names.flatMap((name): readonly JsonObject[] => [
-    buildNamespaceObject({ namespace: toFleetNamespace(name) }),
-    {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: {
-        name: secretName,
-        namespace: toFleetNamespace(name),
-        labels: watchLabels,
-        annotations: protectiveAnnotations,
-      },
-      stringData: { 'values.yaml': dumpYaml(getSecretValues(name)) },
-    },
-  ])
-  return [createPrivateFile(secretObjectsFile, formatYamlDocuments(objects))]
-}
-
-/** Returns the objects of the Kustomize base. An overlay gives them the namespace of one virtual cluster. */
-function buildBaseObjects({ config, getSecretValues }: FleetInput): readonly JsonObject[] {
-  const folder = findOfflineChartFolder(config)
-  const source = folder ? { type: 'oci', url: folder } : { interval: '1h', url: chartSource.repository }
-  const chart = { spec: { chart: chartSource.chart, sourceRef: { kind: 'HelmRepository', ...metadata } } }
-  const valuesFrom = [
-    { kind: 'ConfigMap', name: 'vcluster-values' },
-    ...(getSecretValues ? [{ kind: 'Secret', name: secretName }] : []),
-  ]
-  return [
-    { apiVersion: 'v1', kind: 'Namespace', metadata },
-    { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: source },
-    { ...helmRelease, spec: { interval: '10m', timeout: '10m', chart, valuesFrom } },
-  ]
-}
-
-function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, name: string): string {
-  const values = getClusterOverrides(name)
-  const spec = {
-    releaseName: name,
-    chart: { spec: { version: chartVersion } },
-    ...(Object.keys(values).length > 0 && { values }),
-  }
-  return formatKustomization({
-    namespace: toFleetNamespace(name),
-    resources: ['../../base'],
-    patches: [{ patch: dumpYaml({ ...helmRelease, spec }) }],
-  })
-}
-
-/**
- * Writes a Kustomize base, and an overlay for each name. `clusters/` has no kustomization.yaml, so Flux
- * discovers the overlays in it.
+ * Writes a Kustomize base, and an overlay for each virtual cluster. `clusters/` has no kustomization.yaml, so
+ * Flux discovers the overlays in it.
  */
 export const writeFluxFleet: FleetWriter = (input) => {
-  const { fleet, sharedValuesYaml } = input
-  const base = formatKustomization({
-    resources: ['release.yaml'],
-    commonAnnotations: protectiveAnnotations,
-    configMapGenerator: [
+  const overlayFiles = input.fleet.names.map((name) =>
+    createFleetFile(`clusters/${name}/kustomization.yaml`, formatOverlay(input, name)),
+  )
+  return {
+    files: [
+      createFleetFile('sync.yaml', formatFluxKustomization()),
+      createFleetFile('base/values.yaml', input.sharedValuesYaml),
+      createFleetFile('base/release.yaml', formatYamlDocuments(buildBaseObjects(input))),
+      createFleetFile('base/kustomization.yaml', formatBaseKustomization()),
+      ...overlayFiles,
+      ...buildSecretFiles(input),
+    ],
+    steps: [
       {
-        name: 'vcluster-values',
-        files: ['values.yaml'],
-        options: { disableNameSuffixHash: true, labels: watchLabels },
+        id: 'install',
+        title: t`Let Flux read the folder`,
+        note: explainAddingClusters(input),
+        commands: [formatCommandText('kubectl apply', ['--filename', `${fleetFolder}/sync.yaml`])],
       },
     ],
-  })
-  const syncKustomization = dumpYaml({
+    notes: [
+      t`sync.yaml uses the repository that Flux was bootstrapped with. Keep ${fleetFolder} outside the path of that bootstrap.`,
+    ],
+  }
+}
+
+/** Formats the object that makes Flux apply all overlays. */
+function formatFluxKustomization(): string {
+  return dumpYaml({
     apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
     kind: 'Kustomization',
     metadata: { name: 'vclusters', namespace: 'flux-system' },
@@ -118,32 +91,82 @@ export const writeFluxFleet: FleetWriter = (input) => {
       sourceRef: { kind: 'GitRepository', name: 'flux-system' },
     },
   })
-  const addLaterNote = t`To add a virtual cluster later, copy the folder of another one, and change the name in its file. Deleting or renaming a folder does not remove its virtual cluster.`
-  return {
-    files: [
-      createFleetFile('sync.yaml', syncKustomization),
-      createFleetFile('base/values.yaml', sharedValuesYaml),
-      createFleetFile('base/release.yaml', formatYamlDocuments(buildBaseObjects(input))),
-      createFleetFile('base/kustomization.yaml', base),
-      ...fleet.names.map((name) =>
-        createFleetFile(`clusters/${name}/kustomization.yaml`, formatOverlay(input, name)),
-      ),
-      ...buildSecretFiles(input),
-    ],
-    steps: [
+}
+
+function formatBaseKustomization(): string {
+  return formatKustomization({
+    resources: ['release.yaml'],
+    commonAnnotations: protectiveAnnotations,
+    configMapGenerator: [
       {
-        id: 'install',
-        title: t`Let Flux read the folder`,
-        note: prependFirstMemberNote(
-          input,
-          'spec.values',
-          input.getSecretValues ? `${addLaterNote} ${t`Each also needs its own Secret.`}` : addLaterNote,
-        ),
-        commands: [formatCommandText('kubectl apply', ['--filename', `${fleetFolder}/sync.yaml`])],
+        name: configMapName,
+        files: ['values.yaml'],
+        options: { disableNameSuffixHash: true, labels: watchLabels },
       },
     ],
-    notes: [
-      t`sync.yaml uses the repository that Flux was bootstrapped with. Keep ${fleetFolder} outside the path of that bootstrap.`,
-    ],
+  })
+}
+
+/** Returns the objects of the Kustomize base. An overlay gives them the namespace of one virtual cluster. */
+function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
+  const ociRepositoryUrl = findOfflineChartFolder(input.config)
+  const repositorySpec = ociRepositoryUrl
+    ? { type: 'oci', url: ociRepositoryUrl }
+    : { interval: '1h', url: chartSource.repository }
+  const chart = {
+    spec: { chart: chartSource.chart, sourceRef: { kind: 'HelmRepository', name: baseObjectName } },
   }
+  const valuesFrom = [{ kind: 'ConfigMap', name: configMapName }]
+  if (hasSecretValues(input)) valuesFrom.push({ kind: 'Secret', name: secretName })
+  const { metadata } = helmReleaseHeader
+  return [
+    { apiVersion: 'v1', kind: 'Namespace', metadata },
+    { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: repositorySpec },
+    { ...helmReleaseHeader, spec: { interval: '10m', timeout: '10m', chart, valuesFrom } },
+  ]
+}
+
+function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, clusterName: string): string {
+  const values = getClusterOverrides(clusterName)
+  const releaseFields = { releaseName: clusterName, chart: { spec: { version: chartVersion } } }
+  const spec = Object.keys(values).length > 0 ? { ...releaseFields, values } : releaseFields
+  return formatKustomization({
+    namespace: toFleetNamespace(clusterName),
+    resources: ['../../base'],
+    patches: [{ patch: dumpYaml({ ...helmReleaseHeader, spec }) }],
+  })
+}
+
+/**
+ * Returns the file, kept out of Git, with one Secret per virtual cluster. It also contains the Namespaces,
+ * because it is applied before Flux creates them. Without secret values, there is no file.
+ */
+function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly TargetFile[] {
+  if (!getSecretValues) return []
+  const objects: JsonObject[] = []
+  for (const clusterName of fleet.names) {
+    const namespace = toFleetNamespace(clusterName)
+    const secret = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secretName, namespace, labels: watchLabels, annotations: protectiveAnnotations },
+      stringData: { 'values.yaml': dumpYaml(getSecretValues(clusterName)) },
+    }
+    objects.push(buildNamespaceObject({ namespace }), secret)
+  }
+  return [createPrivateFile(secretObjectsFile, formatYamlDocuments(objects))]
+}
+
+/** Says how to add a virtual cluster, which must start with one etcd member if it uses several. */
+function explainAddingClusters(input: FleetInput): string {
+  const sentences = [
+    t`To add a virtual cluster later, copy the folder of another one, and change the name in its file. Deleting or renaming a folder does not remove its virtual cluster.`,
+  ]
+  if (hasSecretValues(input)) sentences.push(t`Each also needs its own Secret.`)
+  const valuesPathInHelmRelease = 'spec.values'
+  return prependFirstMemberNote(input, valuesPathInHelmRelease, sentences.join(' '))
+}
+
+function hasSecretValues({ getSecretValues }: FleetInput): boolean {
+  return Boolean(getSecretValues)
 }

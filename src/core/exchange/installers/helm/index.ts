@@ -15,44 +15,44 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
 
 // Describes the Helm CLI as an installer: its commands for one virtual cluster, and for a fleet of several.
 
-const install: InstallCommands = {
+const installCommands: InstallCommands = {
   ...createValuesFileInstallCommands(
-    ({ config, chart }, values) =>
-      buildHelmCommandWithOptions(config.release, addChartLocation(config, chart), values).text,
+    ({ config, chart }, valuesOptions) =>
+      buildHelmCommandWithOptions(config.release, addChartLocation(config, chart), valuesOptions).text,
   ),
-  // With embedded etcd, the release starts with 1 replica, and this second command scales it to `count`. It
-  // uses `--reuse-values`, because the first command may have read the values from standard input, so there
-  // may be no file.
-  installAllEtcdMembers: ({ config, chart }, count) => [
+  // With embedded etcd, the release starts with 1 replica, and this second command scales it up. It uses
+  // `--reuse-values`, because the first command may have read the values from standard input, so there may be
+  // no file.
+  installAllEtcdMembers: ({ config, chart }, replicaCount) => [
     formatCommandText(
       'helm upgrade',
       config.release.name,
       ...buildChartArguments(addChartLocation(config, chart)),
       ['--reuse-values'],
-      buildReplicasOption(chart, count),
+      buildReplicasOption(chart, replicaCount),
       ['--namespace', config.release.namespace],
     ),
   ],
   describeExpectedResult: () => t`Helm prints “STATUS: deployed” and does not wait for the pods.`,
-  // `helm install` rejects the name of an existing release.
+  // A new release uses `helm install`, which rejects a name that is in use.
   takesOverExistingRelease: () => false,
 }
 
 /** The commands for the script or workflow of a fleet. */
-const scriptCommands: InstallerScriptCommands = {
-  formatInstallOrUpgrade: ({ name, namespace, version }, { config }, files) =>
+const fleetScriptCommands: InstallerScriptCommands = {
+  formatInstallOrUpgrade: ({ name, namespace, version }, { config }, valuesFileOptions) =>
     formatCommandText(
       'helm upgrade --install',
       name,
       ...buildChartArguments(addChartLocation(config, { chartVersion: version })),
       ['--namespace', namespace],
       ['--create-namespace'],
-      ...files,
+      ...valuesFileOptions,
       ['--reset-values'],
     ),
   formatUninstall: (name, namespace) =>
     formatCommandText('helm uninstall', name, namespace, ['--ignore-not-found']),
-  isPreinstalledOnGitHubRunners: true, // GitHub's runners have Helm.
+  isPreinstalledOnGitHubRunners: true,
 }
 
 export const helmTool: InstallerSupport = {
@@ -60,22 +60,19 @@ export const helmTool: InstallerSupport = {
   description: () => t`One command that installs or upgrades the release, with the values file.`,
   buildFiles: (input) => ({
     ok: true,
-    files: buildInstallScriptFiles(install, 'helm-install.sh', input),
+    files: buildInstallScriptFiles(installCommands, 'helm-install.sh', input),
     notes: listInstallWarnings(input),
   }),
-  folderInZip: '', // The top level of the zip of all targets.
-  install,
+  folderInZip: '', // The top level of the zip with the files of all installers.
+  install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
-  licenceDelivery: 'secret',
+  adaptSecretsInstruction: null,
+  licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
   valuesSource: 'input', // Helm can read the values from standard input.
   runsHelm: true,
   fleetSupport: {
-    writeNamedFleet: (input) => {
-      const extraNotes: readonly string[] = []
-      return writeFleetScript(scriptCommands, input, extraNotes)
-    },
-    writePullRequestFleet: createPullRequestWorkflowWriter(scriptCommands),
+    writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, []),
+    writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
     getClusterInstallerFields: listFleetMemberFiles,
   },
   operations: helmOperations,

@@ -8,18 +8,22 @@ import {
   createValuesFileOperations,
 } from '../shared/operations.ts'
 
-/** The commands that upgrade and remove a release which the user manages with the Helm CLI. */
+// The commands that upgrade and remove a release without a GitOps tool. There are three cases: Helm installs
+// the vCluster chart itself, Helm installs a wrapper chart that has vCluster as a dependency, or Kustomize
+// renders the chart.
+
+/** The operations for a release of the vCluster chart itself. */
 export const helmOperations: InstallerOperations = {
   ...createValuesFileOperations(buildHelmUpgradeCommand),
   allowsHelmCommands: true,
-  // Returns other operations if Kustomize only renders the chart, or if it is a dependency of the user's own
-  // chart.
-  findWrapperOperations({ wrapper, isRendered }) {
-    if (isRendered) return renderedChartOperations
-    return wrapper === undefined ? undefined : wrapperChartOperations
+  findWrapperOperations({ wrapper: wrapperValuesKey, isRendered: isRenderedByKustomize }) {
+    if (isRenderedByKustomize) return renderedChartOperations
+    const isWrapperChart = wrapperValuesKey !== undefined
+    return isWrapperChart ? wrapperChartOperations : undefined
   },
-  // Whatever scales a workload becomes the field manager of `.spec.replicas`, and the server-side apply of
-  // Helm 4 then reports a conflict (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
+  // Runbooks show this note with the upgrade command. The conflict arises because whatever scales a workload
+  // becomes the field manager of `.spec.replicas`, and Helm 4 uses server-side apply (loft-sh/vcluster
+  // pkg/lifecycle/lifecycle.go).
   upgradeNote: () =>
     t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
@@ -31,15 +35,19 @@ export const helmOperations: InstallerOperations = {
 }
 
 /**
- * For a chart that has vCluster as a dependency. An upgrade with the plain vCluster chart would delete the
- * wrapper's own objects.
+ * The operations for a wrapper chart. It is a Helm release too, so only the upgrade differs: an upgrade with
+ * the plain vCluster chart would delete the wrapper's own objects.
  */
 const wrapperChartOperations: InstallerOperations = {
   ...helmOperations,
+  // The user edits the values and the version of vCluster in the folder of the wrapper chart.
   takesValuesFile: false,
   valuesFileInSourceFolder: 'values.yaml',
-  apply({ installer: { chartFolder, areInputsKnown }, release, file, overridingValuesFiles = [] }) {
-    if (chartFolder === undefined || areInputsKnown === false) return [buildDeployItYourselfStep()]
+  apply({ installer: { chartFolder, areInputsKnown = true }, release, file, overridingValuesFiles = [] }) {
+    // We can print the command only if we know the chart's folder and everything else that the release is
+    // deployed from.
+    const canPrintCommand = chartFolder !== undefined && areInputsKnown
+    if (!canPrintCommand) return [buildDeployItYourselfStep()]
     const upgrade = buildShellCommand(
       'helm upgrade',
       release.name,
@@ -58,14 +66,14 @@ const wrapperChartOperations: InstallerOperations = {
 }
 
 /**
- * For a chart in `helmCharts` of a kustomization. Kustomize only renders it, so there is no Helm release to
- * upgrade.
+ * The operations for a chart in `helmCharts` of a kustomization. Kustomize only renders the chart, so there
+ * is no Helm release to upgrade.
  */
 const renderedChartOperations: InstallerOperations = {
   takesValuesFile: false,
   valuesFileInSourceFolder: 'kustomization.yaml',
-  pauseAndResume: null,
-  // The kustomization may be the base of an overlay, which is the one to apply.
+  pauseAndResume: null, // Nothing undoes manual changes, so there is nothing to pause.
+  // We print no command, because the user may have to apply an overlay of this kustomization instead.
   apply: () => [
     buildDeployItYourselfStep(t`kubectl apply does not delete objects that the chart no longer renders.`),
   ],

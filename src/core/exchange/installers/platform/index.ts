@@ -1,6 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
-import { type PrintedCommand, buildShellCommand, type ShellWord } from '../../../text/shell/command.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  type ShellOption,
+  type ShellWord,
+} from '../../../text/shell/command.ts'
 import {
   buildVclusterCreateCommand,
   type InstalledChart,
@@ -13,42 +18,30 @@ import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 
-// Describes vCluster Platform as an installer: the commands of the vCluster CLI that let it install, upgrade
-// and remove a virtual cluster.
+// Describes the product vCluster Platform as an installer: the commands of the vCluster CLI that let it
+// install, upgrade and remove a virtual cluster.
 
-/**
- * Upgrades a virtual cluster that vCluster Platform installs and manages (loft-sh/vcluster
- * pkg/cli/create_platform.go).
- */
-const buildUpgradeCommand = (
-  release: Release,
-  chart: InstalledChart,
-  ...files: readonly ShellWord[]
-): PrintedCommand =>
-  buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...files), [
-    ['--driver', 'platform'],
-    noConnectOption,
-  ])
+const platformDriverOption: ShellOption = ['--driver', 'platform']
 
 const operations: InstallerOperations = {
   upgradeNote: () => t`Do not use helm upgrade: the next change in vCluster Platform would undo it.`,
   ...createValuesFileOperations(buildUpgradeCommand),
   // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster
   // pkg/cli/delete_platform.go).
-  remove: ({ installer }) => [
+  remove: ({ installer: { name: virtualClusterName } }) => [
     {
       text: t`Delete the virtual cluster with vCluster Platform, which may also delete its volumes: back up the data first.`,
-      commands: [buildShellCommand('vcluster delete', installer.name, ['--driver', 'platform'])],
+      commands: [buildShellCommand('vcluster delete', virtualClusterName, platformDriverOption)],
     },
   ],
   // It is unknown which volume claims remain after the removal.
   listRemainingClaims: () => null,
 }
 
-const install: InstallCommands = {
+const installCommands: InstallCommands = {
   ...createValuesFileInstallCommands(
-    ({ config, chart }, values) =>
-      buildVclusterCreateCommand(config.release, chart, values, [['--driver', 'platform']]).text,
+    ({ config, chart }, valuesOptions) =>
+      buildVclusterCreateCommand(config.release, chart, valuesOptions, [platformDriverOption]).text,
   ),
   describeExpectedResult: () =>
     t`vCluster Platform installs the virtual cluster. The CLI waits for it, and then points kubectl to it.`,
@@ -56,23 +49,37 @@ const install: InstallCommands = {
   connectsAfterInstall: true,
 }
 
-/** vCluster Platform, which installs and manages the release. */
 export const platformTool: InstallerSupport = {
   names: { title: 'vCluster Platform', cliDriver: 'platform', managesMachines: true },
   description: () => t`One command of the vCluster CLI, which lets the platform install the release.`,
-  folderInZip: null, // Not in the zip of all targets.
-  install,
+  folderInZip: null, // The zip with the files of all installers leaves this one out.
+  install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
+  adaptSecretsInstruction: null,
   licenceDelivery: 'provided', // The platform provides the licence itself.
   fleetSupport: null, // It installs only one virtual cluster at a time.
   operations,
   buildFiles: (input) => ({
     ok: true,
-    files: buildInstallScriptFiles(install, 'platform-create.sh', input),
+    files: buildInstallScriptFiles(installCommands, 'platform-create.sh', input),
     notes: [
       ...listInstallWarnings(input),
       t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
     ],
   }),
+}
+
+/**
+ * Builds the command that upgrades a virtual cluster through vCluster Platform (loft-sh/vcluster
+ * pkg/cli/create_platform.go).
+ */
+function buildUpgradeCommand(
+  release: Release,
+  chart: InstalledChart,
+  ...valuesFiles: readonly ShellWord[]
+): PrintedCommand {
+  return buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...valuesFiles), [
+    platformDriverOption,
+    noConnectOption,
+  ])
 }

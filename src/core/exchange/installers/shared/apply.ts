@@ -5,6 +5,9 @@ import { getAtPath } from '../../../text/values/tree.ts'
 
 // The kubectl commands that install the rendered objects of the chart without Helm.
 
+/** Formats a command: on one line for use in a sentence, or wrapped for a script. */
+type CommandFormatter = typeof formatCommandText
+
 /** How a set of objects uses namespaces. */
 interface NamespaceUsage {
   /** The namespaced kinds whose objects have no namespace, and get one when they are applied. */
@@ -14,7 +17,7 @@ interface NamespaceUsage {
 }
 
 /** Cluster-scoped kinds of the chart. */
-const clusterKinds = new Set(['ClusterRole', 'ClusterRoleBinding', 'Namespace'])
+const clusterScopedKinds = new Set(['ClusterRole', 'ClusterRoleBinding', 'Namespace'])
 
 /**
  * Finds out which namespaces the rendered objects use. A namespace that YAML has read as a number, such as
@@ -27,9 +30,12 @@ export function inspectNamespaces(objects: readonly JsonObject[], namespace: str
     const { kind } = object
     const objectNamespace = getAtPath(object, ['metadata', 'namespace'])
     if (kind === 'Namespace') hasOtherNamespaces = true
-    if (typeof objectNamespace === 'string' || typeof objectNamespace === 'number')
-      hasOtherNamespaces ||= String(objectNamespace) !== namespace
-    else if (typeof kind === 'string' && !clusterKinds.has(kind)) kindsWithoutNamespace.push(kind)
+    const hasNamespace = typeof objectNamespace === 'string' || typeof objectNamespace === 'number'
+    if (hasNamespace) {
+      if (String(objectNamespace) !== namespace) hasOtherNamespaces = true
+    } else if (typeof kind === 'string' && !clusterScopedKinds.has(kind)) {
+      kindsWithoutNamespace.push(kind)
+    }
   }
   return {
     kindsWithoutNamespace: [...new Set(kindsWithoutNamespace)],
@@ -37,32 +43,39 @@ export function inspectNamespaces(objects: readonly JsonObject[], namespace: str
   }
 }
 
-/**
- * Returns the commands that apply rendered objects without Helm. `kubectl apply --namespace` rejects objects
- * in another namespace. If there are any, objects without a namespace get that of the context.
- */
+/** Returns the commands that apply rendered objects without Helm. */
 export function buildKubectlApplyCommands(
-  { namespace, isUpgrade }: Release,
+  release: Release,
   objects: readonly JsonObject[],
-  files: readonly ShellOption[],
-  formatLine: typeof formatCommandText,
+  fileOptions: readonly ShellOption[],
+  formatCommand: CommandFormatter,
 ): readonly string[] {
-  const { kindsWithoutNamespace, hasOtherNamespaces } = inspectNamespaces(objects, namespace)
-  const namespaceOption: ShellOption = ['--namespace', namespace]
-  return [
-    ...(isUpgrade ? [] : [formatLine('kubectl create namespace', namespace)]),
-    ...(hasOtherNamespaces && kindsWithoutNamespace.length > 0
-      ? [formatLine('kubectl config set-context', ['--current'], namespaceOption)]
-      : []),
-    formatLine('kubectl apply', ...files, ...(hasOtherNamespaces ? [] : [namespaceOption])),
-  ]
+  const { kindsWithoutNamespace, hasOtherNamespaces } = inspectNamespaces(objects, release.namespace)
+  const namespaceOption: ShellOption = ['--namespace', release.namespace]
+  const commands = listCreateNamespaceCommands(release, formatCommand)
+  if (!hasOtherNamespaces)
+    return [...commands, formatCommand('kubectl apply', ...fileOptions, namespaceOption)]
+
+  // `kubectl apply --namespace` would reject the objects in other namespaces. Without that option, objects
+  // that name no namespace go into the namespace of the kubectl context.
+  if (kindsWithoutNamespace.length > 0) {
+    commands.push(formatCommand('kubectl config set-context', ['--current'], namespaceOption))
+  }
+  return [...commands, formatCommand('kubectl apply', ...fileOptions)]
 }
 
 /** Returns the commands that apply a kustomization, which sets the namespaces itself. */
-export const buildKustomizeCommands = (
+export function buildKustomizeCommands(release: Release, formatCommand: CommandFormatter): readonly string[] {
+  return [
+    ...listCreateNamespaceCommands(release, formatCommand),
+    formatCommand('kubectl apply', ['--kustomize', '.']),
+  ]
+}
+
+/** Returns the command that creates the namespace of a new release, and none for an upgrade. */
+export function listCreateNamespaceCommands(
   { namespace, isUpgrade }: Release,
-  formatLine: typeof formatCommandText,
-): readonly string[] => [
-  ...(isUpgrade ? [] : [formatLine('kubectl create namespace', namespace)]),
-  formatLine('kubectl apply', ['--kustomize', '.']),
-]
+  formatCommand: CommandFormatter,
+): string[] {
+  return isUpgrade ? [] : [formatCommand('kubectl create namespace', namespace)]
+}

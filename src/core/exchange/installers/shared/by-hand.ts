@@ -2,92 +2,93 @@ import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { buildKubectlApplyCommands, buildKustomizeCommands } from './apply.ts'
-import { formatPipeline, formatOneReplicaFilter } from './first-member.ts'
+import { buildKubectlApplyCommands, buildKustomizeCommands, listCreateNamespaceCommands } from './apply.ts'
+import { formatPipeline, formatOneReplicaManifestsFilter } from './first-member.ts'
 import { applyStdinCommand, type InstallCommands, type InstallContext } from './install-files.ts'
 
-// The install commands for the downloads that contain rendered objects, which the user applies with kubectl:
-// one file, a folder, or a kustomization.
-
-const formatNoHelmNote = (): string => t`Helm does not manage objects that you apply manually.`
-
-/**
- * The apply commands create the namespace except in an upgrade, so a release whose namespace exists is passed
- * to them as an upgrade.
- */
-const getReleaseForApply = ({ config, isNamespaceCreated = false }: InstallContext): Release => ({
-  ...config.release,
-  isUpgrade: config.release.isUpgrade || isNamespaceCreated,
-})
-
-const applyObjects = (installation: InstallContext, files: readonly string[]): readonly string[] =>
-  buildKubectlApplyCommands(
-    getReleaseForApply(installation),
-    installation.manifests.flatMap(({ object }) => (object ? [object] : [])),
-    files.map((file) => ['--filename', file]),
-    formatCommandText,
-  )
+// The install commands for the download formats that contain rendered objects, which the user applies
+// manually with kubectl: one file, a folder, or a kustomization. Embedded etcd must start with one member, so
+// each format also has commands that apply the objects with 1 replica of the control plane.
 
 /**
- * Creates the commands that apply rendered objects with kubectl.
- * @param listFilenameArguments returns the `--filename` arguments for the downloaded files
- * @param printWithOneReplica returns a pipeline that prints the objects with 1 replica of the control plane.
- *   Embedded etcd must start that way.
+ * How a download format stores the rendered objects. Both functions get the names of the downloaded files.
  */
-const createManualInstall = (
-  listFilenameArguments: (files: readonly string[]) => readonly string[],
-  printWithOneReplica: (files: readonly string[]) => readonly string[],
-): InstallCommands => ({
-  install: (installation) => applyObjects(installation, listFilenameArguments(installation.files)),
-  installFirstEtcdMember(installation) {
-    // The last command is `kubectl apply`. Here it reads the changed objects from standard input (`-`).
-    const commands = applyObjects(installation, ['-'])
-    return [
-      ...commands.slice(0, -1),
-      formatPipeline(...printWithOneReplica(installation.files), commands.at(-1) ?? ''),
-    ]
-  },
-  listDefaultFileNames: (installer) => [toYamlFileName(installer)],
-  describeExpectedResult: formatNoHelmNote,
-  takesOverExistingRelease: () => true,
+interface FileLayout {
+  /** Lists the files or folders to pass to `kubectl apply --filename`. */
+  readonly listFilePaths: (fileNames: readonly string[]) => readonly string[]
+  /** Lists the commands of a pipeline that prints the objects with 1 replica of the control plane. */
+  readonly listOneReplicaCommands: (fileNames: readonly string[]) => readonly string[]
+}
+
+/** The folder of the download format that has one file per object. */
+const manifestsFolder = 'manifests/'
+const standardInputPath = '-'
+
+export const singleFileInstallCommands = createManualInstallCommands({
+  listFilePaths: (fileNames) => fileNames,
+  listOneReplicaCommands: (fileNames) => [formatOneReplicaManifestsFilter(...fileNames)],
 })
 
-/** The folder of the target with one file per object. */
-const folder = 'manifests/'
-
-export const singleFileInstallCommands = createManualInstall(
-  (files) => files,
-  (files) => [formatOneReplicaFilter('manifests', ...files)],
-)
-
-export const folderInstallCommands = createManualInstall(
-  () => [folder],
-  () => [
+export const folderInstallCommands = createManualInstallCommands({
+  listFilePaths: () => [manifestsFolder],
+  listOneReplicaCommands: () => [
     // Puts `---` before each file, or all objects would merge into one YAML document.
-    formatCommandText('awk', 'FNR == 1 {print "---"} 1', { shellText: `${folder}*.yaml` }),
-    formatOneReplicaFilter('manifests'),
+    formatCommandText('awk', 'FNR == 1 {print "---"} 1', { shellText: `${manifestsFolder}*.yaml` }),
+    formatOneReplicaManifestsFilter(),
   ],
-)
+})
 
 export const kustomizeInstallCommands: InstallCommands = {
   ...singleFileInstallCommands,
-  install: (installation) => buildKustomizeCommands(getReleaseForApply(installation), formatCommandText),
-  installFirstEtcdMember: (installation) => [
-    // Keeps the command that creates the namespace, and replaces the last one, `kubectl apply --kustomize`.
-    ...buildKustomizeCommands(getReleaseForApply(installation), formatCommandText).slice(0, -1),
+  install: (context) => buildKustomizeCommands(treatExistingNamespaceAsUpgrade(context), formatCommandText),
+  installFirstEtcdMember: (context) => [
+    ...listCreateNamespaceCommands(treatExistingNamespaceAsUpgrade(context), formatCommandText),
     formatPipeline(
       formatCommandText('kubectl kustomize', '.'),
-      formatOneReplicaFilter('manifests'),
+      formatOneReplicaManifestsFilter(),
       applyStdinCommand,
     ),
   ],
 }
 
-/** The fields that all targets with rendered objects have in common. */
+/** The fields that all download formats with rendered objects have in common. */
 export const manualTargetDefaults = {
-  folderInZip: null, // Not in the zip of all targets.
+  folderInZip: null, // The zip with the files of all installers leaves these formats out.
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
-  licenceDelivery: 'secret',
-  encodesValues: true,
+  adaptSecretsInstruction: null,
+  licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
+  encodesValues: true, // The rendered objects contain the values in base64.
 } as const
+
+function createManualInstallCommands({ listFilePaths, listOneReplicaCommands }: FileLayout): InstallCommands {
+  return {
+    install: (context) => listApplyCommands(context, listFilePaths(context.files)),
+    installFirstEtcdMember(context) {
+      // `kubectl apply` is always the last command, after those that prepare the namespace.
+      const commands = [...listApplyCommands(context, [standardInputPath])]
+      const applyCommand = commands.pop() ?? ''
+      return [...commands, formatPipeline(...listOneReplicaCommands(context.files), applyCommand)]
+    },
+    listDefaultFileNames: (installer) => [toYamlFileName(installer)],
+    describeExpectedResult: () => t`Helm does not manage objects that you apply manually.`,
+    takesOverExistingRelease: () => true,
+  }
+}
+
+function listApplyCommands(context: InstallContext, filePaths: readonly string[]): readonly string[] {
+  const objects = context.manifests.map(({ object }) => object).filter((object) => object !== null)
+  return buildKubectlApplyCommands(
+    treatExistingNamespaceAsUpgrade(context),
+    objects,
+    filePaths.map((filePath) => ['--filename', filePath]),
+    formatCommandText,
+  )
+}
+
+/**
+ * Returns the release, marked as an upgrade if an earlier step has created its namespace. The commands for an
+ * upgrade leave out `kubectl create namespace`, which would fail.
+ */
+function treatExistingNamespaceAsUpgrade({ config, isNamespaceCreated = false }: InstallContext): Release {
+  return { ...config.release, isUpgrade: config.release.isUpgrade || isNamespaceCreated }
+}

@@ -14,12 +14,12 @@ import {
 import type { ChecklistRow, Remedy } from './install-step.ts'
 
 // The texts and commands of the install step "Check the host cluster". A host check is one thing that the
-// host cluster must have, such as a storage class. The step has an overview, and a checklist row for each
-// check that the overview does not cover. In a check, `needs` is the required object, and `help` has the
-// commands or the manifest that create it. On EKS, `help.other` and `alternative` can hold a variant for Auto
-// Mode.
+// host cluster must have, such as a storage class. The step starts with a basic check of the kubectl context,
+// the nodes and the storage classes, and can have a checklist row for each host check.
 
-const clusterNames: Readonly<Partial<Record<Platform, () => string>>> = {
+type HostCheckHelp = NonNullable<HostCheck['help']>
+
+const clusterDescriptionsByPlatform: Readonly<Partial<Record<Platform, () => string>>> = {
   eks: () => t`your EKS cluster`,
   gke: () => t`your GKE cluster`,
   aks: () => t`your AKS cluster`,
@@ -27,21 +27,21 @@ const clusterNames: Readonly<Partial<Record<Platform, () => string>>> = {
   kind: () => t`your local cluster (such as kind-kind)`,
 }
 
-const describeCluster = (platform: Platform | null): string =>
-  clusterNames[platform ?? 'other']?.() ?? t`your host cluster`
-
-const describeNodeCount = (nodes: number): string =>
-  nodes > 1 ? t`${nodes} nodes or more` : t`a node that is Ready`
+/**
+ * Matches the word after a command and its verb: `priorityclass/high` in `kubectl get priorityclass/high`.
+ */
+const resourceArgumentPattern = /^\S*\s\S*\s(?<resourceArgument>\S*)/
 
 /**
- * Checks whether a check needs no row: its object is listed together with the nodes, and there is no remedy
- * to show.
+ * Returns true for a storage class without instructions to create it. The basic check lists the storage
+ * classes anyway, so such a class needs no checklist row.
  */
 export const isCoveredByOverview = ({ requiredObject, help }: HostCheck): boolean =>
   requiredObject.kind === 'StorageClass' && !help
 
 /**
- * Returns two commands that show the context, the nodes and the storage classes, and what they must print.
+ * Returns two commands that show the kubectl context, the nodes and the storage classes, and what they must
+ * print.
  */
 export function buildHostOverview(
   platform: Platform | null,
@@ -50,10 +50,11 @@ export function buildHostOverview(
 ): { readonly commands: readonly string[]; readonly expected: string } {
   const expectations = [
     describeCluster(platform),
-    describeNodeCount(countNeededNodes(manifests)),
-    ...storageClassChecks.map(describeRequirement),
+    describeNodeCount(countRequiredNodes(manifests)),
+    ...storageClassChecks.map(describeStorageClass),
   ]
-  const expectationList = t`${expectations.slice(0, -1).join(', ')} and ${expectations.at(-1) ?? ''}`
+  const lastExpectation = expectations.pop() ?? ''
+  const expectationList = t`${expectations.join(', ')} and ${lastExpectation}`
   return {
     commands: [
       formatCommandText('kubectl config current-context'),
@@ -63,72 +64,111 @@ export function buildHostOverview(
   }
 }
 
-function describeRequirement({ requiredObject: { kind, name }, autoModeDriverName }: HostCheck): string {
-  if (kind === 'StorageClass')
-    return name === '' ? t`a storage class marked “(default)”` : t`the storage class ${name}`
-  return autoModeDriverName === undefined
-    ? t`the driver ${name}`
-    : t`the driver ${name} (Auto Mode: ${autoModeDriverName})`
+function describeCluster(platform: Platform | null): string {
+  const describePlatform = platform ? clusterDescriptionsByPlatform[platform] : undefined
+  return describePlatform ? describePlatform() : t`your host cluster`
 }
 
-/** Says what the command of a check prints if the requirement is met. */
-function describeExpectedOutput(check: HostCheck): string {
-  const { kind, name, keys } = check.requiredObject
-  if (check.expectedOutput) return check.expectedOutput
-  if (kind === 'StorageClass' || kind === 'CSIDriver') return t`You should see ${describeRequirement(check)}.`
-  if (keys) return t`You should see ${keys.join(', ')}.`
-  if (kind === 'Node') return t`You should see nodes with these labels.`
-  // The command may ask for the object by name, as in `kubectl get priorityclass/high`.
-  const [, , resourceArgument] = check.command.split(/\s/)
-  if (resourceArgument?.endsWith(`/${name}`)) return t`You should see ${name}.`
-  return t`The command should succeed, and its output should confirm this.`
+function describeNodeCount(nodeCount: number): string {
+  return nodeCount > 1 ? t`${nodeCount} nodes or more` : t`a node that is Ready`
 }
-
-export const buildChecklistRow = (check: HostCheck, shell: Shell): ChecklistRow => ({
-  id: check.id,
-  title: check.title,
-  script: buildShellScript(check.command, shell),
-  expected: describeExpectedOutput(check),
-  remedies: listHostRemedies(check, shell),
-})
 
 /** Returns the largest number of replicas that must not share a node. */
-function countNeededNodes(manifests: readonly Manifest[]): number {
+function countRequiredNodes(manifests: readonly Manifest[]): number {
   const nodeCounts = [findControlPlaneWorkload(manifests), findEtcdWorkload(manifests)].map((workload) => {
     if (!workload) return 1
-    const needsNodePerReplica = readPlacementRules(workload).some(
+    const hasRequiredAntiAffinity = readPlacementRules(workload).some(
       ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
     )
-    return needsNodePerReplica ? workload.replicas : 1
+    return hasRequiredAntiAffinity ? workload.replicas : 1
   })
   return Math.max(...nodeCounts)
 }
 
-/** Lists the ways to create what a check asks for; empty if only the user knows how. */
-export function listHostRemedies({ requiredObject, help }: HostCheck, shell: Shell): readonly Remedy[] {
-  if (help?.kind === 'commands') {
-    const alternatives = [help, ...(help.otherHostVariant ? [help.otherHostVariant] : [])].map(
-      ({ label, text }) => ({
-        note: label,
-        script: buildShellScript(text.trimEnd(), shell),
-      }),
-    )
-    return [{ title: help.title ?? requiredObject.name, alternatives }]
+function describeStorageClass({ requiredObject: { name } }: HostCheck): string {
+  const isDefaultClass = name === ''
+  return isDefaultClass ? t`a storage class marked “(default)”` : t`the storage class ${name}`
+}
+
+function describeCsiDriver({ requiredObject: { name }, autoModeDriverName }: HostCheck): string {
+  if (autoModeDriverName === undefined) return t`the driver ${name}`
+  return t`the driver ${name} (Auto Mode: ${autoModeDriverName})`
+}
+
+export function buildChecklistRow(check: HostCheck, shell: Shell): ChecklistRow {
+  return {
+    id: check.id,
+    title: check.title,
+    script: buildShellScript(check.command, shell),
+    expected: describeExpectedOutput(check),
+    remedies: listHostRemedies(check, shell),
   }
-  if (help?.kind === 'preparation')
-    return [{ title: help.label, alternatives: [{ note: '', script: buildShellScript(help.text, shell) }] }]
-  if (help?.kind !== 'manifest') return []
-  // Unlike `kubectl apply`, `kubectl create` never changes a class that exists.
-  const create = (manifest: string): Script =>
-    buildScriptWithInput(
-      { readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest },
-      shell,
-    )
-  const alternatives = help.otherHostVariant
-    ? [
-        { note: t`Without Auto Mode:`, script: create(help.text) },
-        { note: t`With Auto Mode:`, script: create(help.otherHostVariant.text) },
-      ]
-    : [{ note: '', script: create(help.text) }]
-  return [{ title: t`Create ${requiredObject.name}`, alternatives }]
+}
+
+/** Says what the command of a check prints if the host cluster has the required object. */
+function describeExpectedOutput(check: HostCheck): string {
+  const { kind, name, keys } = check.requiredObject
+  if (check.expectedOutput) return check.expectedOutput
+  if (kind === 'StorageClass') return t`You should see ${describeStorageClass(check)}.`
+  if (kind === 'CSIDriver') return t`You should see ${describeCsiDriver(check)}.`
+  if (keys) return t`You should see ${keys.join(', ')}.`
+  if (kind === 'Node') return t`You should see nodes with these labels.`
+  const resourceArgument = resourceArgumentPattern.exec(check.command)?.groups?.['resourceArgument']
+  const isRequestedByName = resourceArgument?.endsWith(`/${name}`)
+  if (isRequestedByName) return t`You should see ${name}.`
+  return t`The command should succeed, and its output should confirm this.`
+}
+
+/** Lists the ways to create the object that a check requires; empty if only the user knows how. */
+export function listHostRemedies({ requiredObject, help }: HostCheck, shell: Shell): readonly Remedy[] {
+  if (!help) return []
+  switch (help.kind) {
+    case 'commands':
+      return [buildCommandsRemedy(help, requiredObject.name, shell)]
+    case 'preparation':
+      return [buildPreparationRemedy(help, shell)]
+    case 'manifest':
+      return [buildManifestRemedy(help, requiredObject.name, shell)]
+  }
+}
+
+/**
+ * Offers commands that are needed only if the check fails. The label of each variant says when it applies.
+ */
+function buildCommandsRemedy(help: HostCheckHelp, objectName: string, shell: Shell): Remedy {
+  const variants = help.otherHostVariant ? [help, help.otherHostVariant] : [help]
+  const alternatives = variants.map(({ label, text: commands }) => ({
+    note: label,
+    script: buildShellScript(commands.trimEnd(), shell),
+  }))
+  return { title: help.title ?? objectName, alternatives }
+}
+
+/** Offers commands that the user must always run before the installation. */
+function buildPreparationRemedy({ label, text: commands }: HostCheckHelp, shell: Shell): Remedy {
+  return { title: label, alternatives: [{ note: '', script: buildShellScript(commands, shell) }] }
+}
+
+/**
+ * Offers to create the object from a manifest. A second variant of a manifest is the one for EKS Auto Mode.
+ */
+function buildManifestRemedy(help: HostCheckHelp, objectName: string, shell: Shell): Remedy {
+  const title = t`Create ${objectName}`
+  const script = buildKubectlCreateScript(help.text, shell)
+  if (!help.otherHostVariant) return { title, alternatives: [{ note: '', script }] }
+  const autoModeScript = buildKubectlCreateScript(help.otherHostVariant.text, shell)
+  return {
+    title,
+    alternatives: [
+      { note: t`Without Auto Mode:`, script },
+      { note: t`With Auto Mode:`, script: autoModeScript },
+    ],
+  }
+}
+
+/**
+ * Passes a manifest to `kubectl create`, which, unlike `kubectl apply`, never changes an object that exists.
+ */
+function buildKubectlCreateScript(manifest: string, shell: Shell): Script {
+  return buildScriptWithInput({ readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest }, shell)
 }

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import type { Release } from '../../../config.ts'
+import type { Config, Release } from '../../../config.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
@@ -21,88 +21,95 @@ export const helmDriverOption: ShellOption = ['--driver', 'helm']
 
 /** Builds the command that points kubectl to a release's virtual cluster, or runs another command in it. */
 export function buildConnectCommand(
-  config: Parameters<typeof resolveInstaller>[0],
+  config: Pick<Config, 'cluster' | 'release' | 'overrides'>,
   ...parts: readonly CommandPart[]
 ): PrintedCommand {
   const { name, namespace } = config.release
-  const driver: ShellOption = [
-    '--driver',
-    installerTraitsById[resolveInstaller(config).tool].cliDriver ?? 'helm',
-  ]
-  return buildShellCommand('vcluster connect', name, ['--namespace', namespace], driver, ...parts)
+  const installerId = resolveInstaller(config).tool
+  const driverName = installerTraitsById[installerId].cliDriver ?? 'helm'
+  return buildShellCommand(
+    'vcluster connect',
+    name,
+    ['--namespace', namespace],
+    ['--driver', driverName],
+    ...parts,
+  )
 }
 
 /** The public chart repository (vCluster documentation, "Deploy vCluster"). */
 export const chartSource = { repository: 'https://charts.loft.sh', chart: 'vcluster' } as const
 
-/**
- * The chart to install: either just a version of the public vCluster chart, or an object with details. In
- * that object, `own` has the name and version of a chart package that the user has provided.
- */
-export type InstalledChart =
-  | string
-  | (Partial<Pick<Catalog, 'userChart'>> & {
-      readonly chartVersion: ShellWord
-      /** Folder of the chart in an OCI registry; the public repository if missing. */
-      readonly folder?: string | null
-    })
+interface ChartDetails {
+  readonly chartVersion: ShellWord
+  /** A chart package that the user has provided, which replaces the vCluster chart. */
+  readonly userChart?: Catalog['userChart']
+  /** The OCI repository that has the chart, such as `oci://host/path`; the public repository if missing. */
+  readonly folder?: string | null
+}
+
+/** The chart to install. A string is a version of the public vCluster chart, such as `0.36.1`. */
+export type InstalledChart = string | ChartDetails
 
 export const getInstalledChartVersion = (chart: InstalledChart): ShellWord =>
   typeof chart === 'string' ? chart : chart.chartVersion
 
 /** Returns the options that pass values files; later ones win. */
-export const buildValuesFileOptions = (...files: readonly ShellWord[]): readonly ShellOption[] =>
-  files.map((file) => ['--values', markAsReadFile(file)] as const)
+export const buildValuesFileOptions = (...valuesFiles: readonly ShellWord[]): readonly ShellOption[] =>
+  valuesFiles.map((file) => ['--values', markAsReadFile(file)] as const)
 
 /**
- * Builds the command that installs or upgrades a release of a chart version, or of the user's own chart, with
- * values files (default: `values.yaml`; later ones win).
+ * Builds the command that installs a new release or upgrades an existing one, with values files (default:
+ * `values.yaml`; later ones win).
  */
-export const buildHelmCommand = (
+export function buildHelmCommand(
   release: Release,
   chart: InstalledChart,
-  ...files: readonly ShellWord[]
-): PrintedCommand =>
-  buildHelmCommandWithOptions(
-    release,
-    chart,
-    buildValuesFileOptions(...(files.length > 0 ? files : ['values.yaml'])),
+  ...valuesFiles: readonly ShellWord[]
+): PrintedCommand {
+  const filesOrDefault = valuesFiles.length > 0 ? valuesFiles : ['values.yaml']
+  return buildHelmCommandWithOptions(release, chart, buildValuesFileOptions(...filesOrDefault))
+}
+
+/**
+ * Builds the command that installs or upgrades a release, with any options for the values, such as `--set`. A
+ * new release never replaces an existing one: `helm install` rejects a name that is in use.
+ */
+export function buildHelmCommandWithOptions(
+  release: Release,
+  chart: InstalledChart,
+  valuesOptions: readonly ShellOption[],
+): PrintedCommand {
+  if (release.isUpgrade) {
+    return buildShellCommand(
+      'helm upgrade --install',
+      ...buildUpgradeArguments(release, chart, valuesOptions),
+    )
+  }
+  return buildShellCommand(
+    'helm install',
+    release.name,
+    ...buildChartArguments(chart),
+    ['--namespace', release.namespace],
+    ['--create-namespace'],
+    ...valuesOptions,
   )
+}
 
-/**
- * Works like `buildHelmCommand`, with any options for the values. A new release never replaces an existing
- * one: `helm install` rejects a name that is in use.
- *
- * Without `--reset-values`, Helm keeps all old values if the files contain none (helm/helm
- * pkg/action/upgrade.go, `reuseValues`), so an upgrade back to the chart defaults would change nothing.
- */
-export const buildHelmCommandWithOptions = (
+function buildUpgradeArguments(
   release: Release,
   chart: InstalledChart,
-  values: readonly ShellOption[],
-): PrintedCommand =>
-  release.isUpgrade
-    ? buildShellCommand('helm upgrade --install', ...buildUpgradeArguments(release, chart, values))
-    : buildShellCommand(
-        'helm install',
-        release.name,
-        ...buildChartArguments(chart),
-        ['--namespace', release.namespace],
-        ['--create-namespace'],
-        ...values,
-      )
-
-const buildUpgradeArguments = (
-  release: Release,
-  chart: InstalledChart,
-  values: readonly ShellOption[],
-): readonly CommandPart[] => [
-  release.name,
-  ...buildChartArguments(chart),
-  ...values,
-  ['--reset-values'],
-  ['--namespace', release.namespace],
-]
+  valuesOptions: readonly ShellOption[],
+): readonly CommandPart[] {
+  return [
+    release.name,
+    ...buildChartArguments(chart),
+    ...valuesOptions,
+    // Without this option, Helm keeps all old values if the files contain none (helm/helm
+    // pkg/action/upgrade.go, `reuseValues`), so an upgrade back to the chart defaults would change nothing.
+    ['--reset-values'],
+    ['--namespace', release.namespace],
+  ]
+}
 
 /**
  * Changes a release that must exist: with `--install`, a wrong name would create an empty virtual cluster.
@@ -110,48 +117,52 @@ const buildUpgradeArguments = (
 export const buildHelmUpgradeCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly ShellWord[]
+  ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand =>
   buildShellCommand(
     'helm upgrade',
-    ...buildUpgradeArguments(release, chart, buildValuesFileOptions(...files)),
+    ...buildUpgradeArguments(release, chart, buildValuesFileOptions(...valuesFiles)),
   )
 
 /** Returns the chart, its version and its repository, as Helm expects them. */
 export function buildChartArguments(chart: InstalledChart): readonly (string | ShellOption)[] {
-  const details: Exclude<InstalledChart, string> = typeof chart === 'string' ? { chartVersion: chart } : chart
-  const { chartVersion, userChart: ownChart, folder } = details
-  if (ownChart) return [`./${ownChart.name}-${ownChart.version}.tgz`]
-  const version: ShellOption = ['--version', chartVersion]
-  return folder
-    ? [`${folder}/${chartSource.chart}`, version]
-    : [chartSource.chart, version, ['--repo', chartSource.repository]]
+  const details: ChartDetails = typeof chart === 'string' ? { chartVersion: chart } : chart
+  const { chartVersion, userChart, folder: ociRepositoryUrl } = details
+  if (userChart) return [`./${userChart.name}-${userChart.version}.tgz`]
+  const versionOption: ShellOption = ['--version', chartVersion]
+  if (ociRepositoryUrl) return [`${ociRepositoryUrl}/${chartSource.chart}`, versionOption]
+  return [chartSource.chart, versionOption, ['--repo', chartSource.repository]]
 }
 
 /**
- * Without this option, `vcluster create` does not reject a name that is in use: it connects to that virtual
- * cluster as if it had created it. After an upgrade, it would switch the kubectl context, and may never exit
- * (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
+ * Builds `vcluster create`, which also upgrades. It uses the Helm driver unless `otherOptions` names a
+ * driver.
  */
-export const noConnectOption: ShellOption = ['--connect', 'false']
-
-/** Builds `vcluster create` with any options for the values. */
-export const buildVclusterCreateCommand = (
+export function buildVclusterCreateCommand(
   { name, namespace, isUpgrade }: Release,
   chart: InstalledChart,
-  values: readonly ShellOption[],
-  options: readonly ShellOption[],
-): PrintedCommand =>
-  buildShellCommand(
-    'vcluster create',
-    name,
+  valuesOptions: readonly ShellOption[],
+  otherOptions: readonly ShellOption[],
+): PrintedCommand {
+  const allOptions: ShellOption[] = [
     ['--namespace', namespace],
-    ...options,
+    ...otherOptions,
     ['--chart-version', getInstalledChartVersion(chart)],
-    ...values,
-    ...(isUpgrade ? [['--upgrade'] as const] : []),
-    ...(options.some(([option]) => option === '--driver') ? [] : [helmDriverOption]),
-  )
+    ...valuesOptions,
+  ]
+  if (isUpgrade) allOptions.push(['--upgrade'])
+  const hasDriverOption = otherOptions.some(([flag]) => flag === '--driver')
+  if (!hasDriverOption) allOptions.push(helmDriverOption)
+  return buildShellCommand('vcluster create', name, ...allOptions)
+}
+
+/**
+ * An option that installers can pass to `buildVclusterCreateCommand`. Without it, `vcluster create` does not
+ * reject a name that is in use: it connects to that virtual cluster as if it had created it. After an
+ * upgrade, it would switch the kubectl context, and may never exit (loft-sh/vcluster
+ * pkg/cli/create_helm.go@v0.20.0,v0.36.1).
+ */
+export const noConnectOption: ShellOption = ['--connect', 'false']
 
 export const buildWorkerTokenCommand = (): PrintedCommand =>
   buildShellCommand('vcluster token create', ['--expires', '1h'])

@@ -13,7 +13,7 @@ export interface PlatformConnection {
   readonly reason: string
   readonly commands: readonly PrintedCommand[]
   readonly note: string
-  /** The Secret that the commands create; null if the tool does. */
+  /** The Secret that the commands create; null if `vcluster create` writes the Secret after a login. */
   readonly secret: { readonly name: string; readonly namespace: string } | null
 }
 
@@ -28,7 +28,7 @@ const readApiKeySetting = (values: JsonObject, key: string): string =>
  * plane that never had it exits. Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`),
  * create_docker.go and pkg/platform/secret.go at v0.36.1; vcluster-docs
  * troubleshoot/pro-feature-license-error.mdx.
- * @returns null if nothing needs a licence, or the tool provides it
+ * @returns null if no feature needs a licence, or if the installer provides the licence itself
  * @checked 2026-12-26
  */
 export function buildPlatformConnection(
@@ -38,23 +38,26 @@ export function buildPlatformConnection(
   const { values, release } = settings
   const featureNames = [...new Set(listEnabledProFeatures(settings).map(({ name }) => translate(name)))]
   if (featureNames.length === 0 || licenceDelivery === 'provided') return null
-  const texts = {
+  const titleAndReason = {
     title: t`Connect it to vCluster Platform`,
     reason: t`Needs a licence: ${featureNames.join(', ')}`,
   }
-  const name = readApiKeySetting(values, 'secretName')
-  const namespace = readApiKeySetting(values, 'namespace')
-  const valuesNameSecret = name !== '' || namespace !== ''
+  const secretName = readApiKeySetting(values, 'secretName')
+  const secretNamespace = readApiKeySetting(values, 'namespace')
+  const isSecretNamedInValues = secretName !== '' || secretNamespace !== ''
   const isLoginEnough =
-    licenceDelivery === 'login' || (licenceDelivery === 'login-or-secret' && !valuesNameSecret)
+    licenceDelivery === 'login' || (licenceDelivery === 'login-or-secret' && !isSecretNamedInValues)
   if (isLoginEnough)
     return {
-      ...texts,
+      ...titleAndReason,
       commands: [buildShellCommand('vcluster platform login', 'PLATFORM_URL')],
       note: t`Replace PLATFORM_URL with an address that the control plane can reach, too. The CLI then registers the virtual cluster.`,
       secret: null,
     }
-  const secret = { name: name || 'vcluster-platform-api-key', namespace: namespace || release.namespace }
+  const secret = {
+    name: secretName || 'vcluster-platform-api-key',
+    namespace: secretNamespace || release.namespace,
+  }
   const createSecret = buildShellCommand(
     'kubectl create secret generic',
     secret.name,
@@ -63,7 +66,7 @@ export function buildPlatformConnection(
     ['--namespace', secret.namespace],
   )
   return {
-    ...texts,
+    ...titleAndReason,
     commands: [createSecret],
     note: t`Replace PLATFORM_HOST with the host name of your Platform, and ACCESS_KEY with an access key from it. Skip this if the Secret exists.`,
     secret,

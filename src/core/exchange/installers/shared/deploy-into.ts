@@ -20,13 +20,16 @@ export interface ClusterAccess {
   readonly hasToken: boolean
 }
 
-/**
- * Returns the title and note of the step, and a Go template for the Secret from which the tool reads the
- * server and credentials.
- */
-export type DeployIntoWriter = (
-  access: ClusterAccess,
-) => Readonly<Record<'title' | 'note' | 'secret', string>>
+/** Returns the installer's own part of the step that registers a virtual cluster. */
+export type DeployIntoWriter = (access: ClusterAccess) => {
+  readonly title: string
+  readonly note: string
+  /**
+   * A Go template for the Secret from which the installer reads the server and credentials. It has the YAML
+   * fields after `kind`, and starts with a line break.
+   */
+  readonly secret: string
+}
 
 /**
  * Go templates that read the kubeconfig Secret `vc-NAME`. Certificates stay in base64, which both Argo CD and
@@ -40,36 +43,30 @@ export const kubeconfigTemplates = {
 }
 
 /**
- * The server is NAME.NAMESPACE, because the serving certificate lacks the longer DNS names of the Service,
- * and the exported kubeconfig points to localhost (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
- */
-const describeAccess = (name: string, namespace: string, values: JsonObject): ClusterAccess => ({
-  // The usual namespace, `vcluster-NAME`, already identifies the virtual cluster.
-  id: namespace === toFleetNamespace(name) ? namespace : `vcluster-${namespace}-${name}`,
-  server: `https://${name}.${namespace}`,
-  isInsecure: read.isTrue(values, splitDottedPath('exportKubeConfig.insecure')),
-  hasToken: read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== '',
-})
-
-/**
  * Returns the step that lets Argo CD or Flux deploy into a new virtual cluster. The credentials are piped,
  * and never written to a file.
  */
 export function buildDeployIntoSteps(
-  deployInto: DeployIntoWriter | undefined,
+  writeRegistration: DeployIntoWriter | undefined,
   { config, effective }: { readonly config: Pick<Config, 'release'>; readonly effective: JsonObject },
   shell: Shell,
 ): readonly InstallStep[] {
   const { name, namespace, isUpgrade } = config.release
-  if (isUpgrade || !deployInto) return []
-  const { title, note, secret: body } = deployInto(describeAccess(name, namespace, effective))
-  const secret = `\napiVersion: v1\nkind: Secret${body}`
+  if (isUpgrade || !writeRegistration) return []
+  const {
+    title,
+    note,
+    secret: secretFields,
+  } = writeRegistration(buildClusterAccess(name, namespace, effective))
+  const secretTemplate = `\napiVersion: v1\nkind: Secret${secretFields}`
+  // The indentation sets the template off from the lines of the printed command.
+  const indentedTemplate = secretTemplate.replaceAll('\n', '\n    ')
   const copyCredentials = pipeCommands(
     buildShellCommand(
       'kubectl get',
       `secret/vc-${name}`,
       ['--namespace', namespace],
-      ['--output', `go-template=${secret.replaceAll('\n', '\n    ')}`],
+      ['--output', `go-template=${indentedTemplate}`],
     ),
     // A client-side apply would copy the key into an annotation.
     buildShellCommand('kubectl apply', ['--server-side'], ['--filename', '-']),
@@ -78,6 +75,20 @@ export function buildDeployIntoSteps(
     note,
     t`These commands copy the credentials, so run them again after certificates are renewed.`,
   ]
+  // An earlier step has pointed kubectl to the virtual cluster, but both Secrets are in the host cluster.
   const commands = [formatCommandText('vcluster disconnect'), copyCredentials.text]
   return [createInstallStep({ id: 'deploy', title, note: notes.join(' ') }, commands, shell)]
+}
+
+function buildClusterAccess(name: string, namespace: string, values: JsonObject): ClusterAccess {
+  // The usual namespace, `vcluster-NAME`, already identifies the virtual cluster.
+  const hasUsualNamespace = namespace === toFleetNamespace(name)
+  return {
+    id: hasUsualNamespace ? namespace : `vcluster-${namespace}-${name}`,
+    // The serving certificate lacks the longer DNS names of the Service, and the exported kubeconfig points
+    // to localhost (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
+    server: `https://${name}.${namespace}`,
+    isInsecure: read.isTrue(values, splitDottedPath('exportKubeConfig.insecure')),
+    hasToken: read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== '',
+  }
 }

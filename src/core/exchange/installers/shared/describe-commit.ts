@@ -8,17 +8,13 @@ import type { Config } from '../../../config.ts'
 import { read } from '../../../text/values/tree.ts'
 import { pluralSuffix } from '../../../../i18n/index.ts'
 
-const formatCount = (number: number, noun: string): string => `${number} ${noun}${pluralSuffix(number)}`
-
-/** Names the storage class of a workload's volumes, such as ` on gp3`; empty if it has none. */
-function describeStorageClass({ claimTemplates }: Workload): string {
-  const name = read.string(claimTemplates[0], ['spec', 'storageClassName'])
-  return name === '' ? '' : ` on ${name}`
-}
-
 /**
- * Returns the subject and body of the commit that adds a virtual cluster. It is in English like the files,
- * because the repository's readers may speak another language than the page's visitor.
+ * Returns the paragraphs of the message for a commit that adds or changes a virtual cluster, such as
+ * `['Add virtual cluster dev', '3 replicas on gp3']`. The second paragraph is left out if no workload is
+ * rendered.
+ *
+ * The message is in English like the files, because the repository's readers may speak another language than
+ * the page's visitor.
  */
 export function describeCommit({
   config,
@@ -28,15 +24,18 @@ export function describeCommit({
   readonly manifests: readonly Manifest[]
 }): readonly string[] {
   const { name, isUpgrade } = config.release
-  const [controlPlane, etcd] = [findControlPlaneWorkload(manifests), findEtcdWorkload(manifests)]
-  const parts = [
-    ...(controlPlane
-      ? [formatCount(controlPlane.replicas, 'replica') + describeStorageClass(controlPlane)]
-      : []),
-    ...(etcd ? [formatCount(etcd.replicas, 'etcd member') + describeStorageClass(etcd)] : []),
-  ]
-  return [
-    `${isUpgrade ? 'Change' : 'Add'} virtual cluster ${name}`,
-    ...(parts.length > 0 ? [parts.join(', ')] : []),
-  ]
+  const subject = `${isUpgrade ? 'Change' : 'Add'} virtual cluster ${name}`
+  const workloadSummaries: string[] = []
+  const controlPlane = findControlPlaneWorkload(manifests)
+  if (controlPlane) workloadSummaries.push(summariseWorkload(controlPlane, 'replica'))
+  const etcd = findEtcdWorkload(manifests)
+  if (etcd) workloadSummaries.push(summariseWorkload(etcd, 'etcd member'))
+  return workloadSummaries.length > 0 ? [subject, workloadSummaries.join(', ')] : [subject]
+}
+
+/** Names the number of pods and their storage class, if they have one: `3 etcd members on gp3`. */
+function summariseWorkload({ replicas, claimTemplates }: Workload, podNoun: string): string {
+  const podCountText = `${replicas} ${podNoun}${pluralSuffix(replicas)}`
+  const storageClass = read.string(claimTemplates[0], ['spec', 'storageClassName'])
+  return storageClass === '' ? podCountText : `${podCountText} on ${storageClass}`
 }

@@ -6,37 +6,44 @@ import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 
-/**
- * Returns the install step in which the user creates a DNS record, if the API server has a host name. Its
- * command only shows the address.
- */
-export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effective, { release }) => {
-  const api = findApiDnsName(effective)
-  if (!api) return []
-  // `api.through` says how the API server is exposed: by a load balancer, an Ingress or a Gateway.
-  const column = api.through === 'load-balancer' ? 'EXTERNAL-IP' : 'ADDRESS'
-  const note = t`Wait until ${column} shows an address, then point ${api.name} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`
-  const commands = [formatAddressCommand(api, effective, release)]
-  // `isInside: false` runs the step on the host cluster, and not in the virtual cluster.
-  return [{ id: 'dns', title: t`Create the DNS record`, note, commands, runsInVirtualCluster: false }]
-}
-
 /** The full name is needed, because Istio has a kind of the same name. */
 const gatewayResource = 'gateways.gateway.networking.k8s.io'
 
-const formatKubectlGet = (ref: string, namespace: string): string =>
-  formatCommandText('kubectl get', ref, ['--namespace', namespace])
+/**
+ * Returns the install step in which the user creates a DNS record, if the API server has a host name. The
+ * command of the step only shows the address of the load balancer, Ingress or Gateway that exposes the API
+ * server.
+ */
+export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effective, { release }) => {
+  const apiDnsName = findApiDnsName(effective)
+  if (!apiDnsName) return []
+  const { name: hostname, through: exposedBy } = apiDnsName
+  const addressColumn = exposedBy === 'load-balancer' ? 'EXTERNAL-IP' : 'ADDRESS'
+  const note = t`Wait until ${addressColumn} shows an address, then point ${hostname} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`
+  const commands = [formatAddressCommand(exposedBy, effective, release)]
+  return [{ id: 'dns', title: t`Create the DNS record`, note, commands, runsInVirtualCluster: false }]
+}
 
 function formatAddressCommand(
-  { through }: ApiName,
+  exposedBy: ApiName['through'],
   effective: JsonObject,
   { name, namespace }: Release,
 ): string {
-  if (through !== 'gateway')
-    return formatKubectlGet(`${through === 'ingress' ? 'ingress' : 'service'}/${name}`, namespace)
-  const [parent] = read.objectList(effective, splitDottedPath('controlPlane.tlsRoute.parentRefs'))
-  const gateway = read.string(parent, ['name'])
-  return gateway === ''
-    ? formatCommandText('kubectl get', gatewayResource, ['--all-namespaces'])
-    : formatKubectlGet(`${gatewayResource}/${gateway}`, read.string(parent, ['namespace']) || namespace)
+  if (exposedBy === 'gateway') return formatGetGatewayCommand(effective, namespace)
+  const kind = exposedBy === 'ingress' ? 'ingress' : 'service'
+  return formatCommandText('kubectl get', `${kind}/${name}`, ['--namespace', namespace])
+}
+
+/**
+ * Formats the command that shows the first Gateway of the TLSRoute, or all Gateways if the values name none.
+ */
+function formatGetGatewayCommand(effective: JsonObject, releaseNamespace: string): string {
+  const [gatewayRef] = read.objectList(effective, splitDottedPath('controlPlane.tlsRoute.parentRefs'))
+  const gatewayName = read.string(gatewayRef, ['name'])
+  if (gatewayName === '') return formatCommandText('kubectl get', gatewayResource, ['--all-namespaces'])
+  const gatewayNamespace = read.string(gatewayRef, ['namespace']) || releaseNamespace
+  return formatCommandText('kubectl get', `${gatewayResource}/${gatewayName}`, [
+    '--namespace',
+    gatewayNamespace,
+  ])
 }

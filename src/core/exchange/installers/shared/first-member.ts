@@ -7,8 +7,9 @@ import { formatCommandText, type ShellOption, type ShellWord } from '../../../te
 import { read } from '../../../text/values/tree.ts'
 import type { InstalledChart } from './commands.ts'
 
-// A new control plane with embedded etcd is installed in two stages: first with 1 replica, then with all.
-// This file decides when that is needed, and has the commands for the first stage.
+// With embedded etcd, each replica of the control plane is an etcd member. A new control plane is then
+// installed in two stages: first with 1 replica, then with all. This file decides when that is needed, and
+// has the commands for the first stage.
 
 /** The members of embedded etcd: the pods of the control plane. */
 interface EtcdMembers {
@@ -22,8 +23,8 @@ interface EtcdMembers {
  * own cluster. No version is known to be safe, because the code is not public (loft-sh/vcluster-docs
  * sizing-and-performance.mdx, "Bootstrap replica order"; loft-sh/vcluster pkg/pro/embedded_etcd.go@v0.36.1).
  */
-export const mustStartWithOneMember = (isEmbedded: boolean, replicas: number): boolean =>
-  isEmbedded && replicas > 1
+export const mustStartWithOneMember = (hasEmbeddedEtcd: boolean, replicas: number): boolean =>
+  hasEmbeddedEtcd && replicas > 1
 
 /**
  * Returns the members of embedded etcd that must not start together. Returns null for an upgrade, another
@@ -36,18 +37,22 @@ export function findNewEtcdMembers(
   const service = findRenderedObject(manifests, 'headless-service.yaml')
   const controlPlane = findControlPlaneWorkload(manifests)
   // The chart adds the port `peer` to the headless Service only for embedded etcd.
-  const isEmbedded =
+  const hasEmbeddedEtcd =
     service !== null && read.objectList(service, ['spec', 'ports']).some(({ name }) => name === 'peer')
-  return !isUpgrade && controlPlane && mustStartWithOneMember(isEmbedded, controlPlane.replicas)
-    ? { ref: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
-    : null
+  if (isUpgrade || !controlPlane) return null
+  if (!mustStartWithOneMember(hasEmbeddedEtcd, controlPlane.replicas)) return null
+  return { ref: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
 }
 
-/** Returns the command that waits until the StatefulSet `ref` has that many ready replicas. */
-export const formatWaitForMembers = (ref: ShellWord, readyReplicas: number, namespace: ShellWord): string =>
+/** Returns the command that waits until a StatefulSet has that many ready replicas. */
+export const formatWaitForMembers = (
+  statefulSetRef: ShellWord,
+  readyReplicas: number,
+  namespace: ShellWord,
+): string =>
   formatCommandText(
     'kubectl wait',
-    ref,
+    statefulSetRef,
     ['--for', `jsonpath={.status.readyReplicas}=${readyReplicas}`],
     ['--timeout', '10m'],
     ['--namespace', namespace],
@@ -64,7 +69,8 @@ const formatSetKey = (path: Path): string => path.map((key) => key.replaceAll('.
  * keys.
  */
 export function getChartReplicasPath(chart: InstalledChart): Path {
-  const wrapperKeys = typeof chart === 'string' ? [] : (chart.userChart?.valuesPrefix ?? [])
+  const isPublicChartVersion = typeof chart === 'string'
+  const wrapperKeys = isPublicChartVersion ? [] : (chart.userChart?.valuesPrefix ?? [])
   return [...wrapperKeys, ...paths.controlPlaneReplicas]
 }
 
@@ -75,17 +81,15 @@ export const buildReplicasOption = (chart: InstalledChart, count: number): Shell
 ]
 
 /**
- * sed scripts that set the control plane to 1 replica. They rely on the layout of the files that we generate.
+ * Returns a sed command that prints files with Helm values, changed to 1 replica of the control plane. It
+ * relies on the layout of the files that we generate.
  */
-const oneReplicaScripts = {
-  values: '/highAvailability:/,/replicas:/s/replicas: .*/replicas: 1/',
-  manifests: '/^kind: StatefulSet/,/replicas:/s/replicas: .*/replicas: 1/',
-} as const
+export const formatOneReplicaFilter = (...fileNames: readonly string[]): string =>
+  formatCommandText('sed', '/highAvailability:/,/replicas:/s/replicas: .*/replicas: 1/', ...fileNames)
 
-export const formatOneReplicaFilter = (
-  content: keyof typeof oneReplicaScripts,
-  ...files: readonly string[]
-): string => formatCommandText('sed', oneReplicaScripts[content], ...files)
+/** Returns a sed command that does the same for rendered objects. Without files, it reads standard input. */
+export const formatOneReplicaManifestsFilter = (...fileNames: readonly string[]): string =>
+  formatCommandText('sed', '/^kind: StatefulSet/,/replicas:/s/replicas: .*/replicas: 1/', ...fileNames)
 
-/** Joins commands so that each passes its output to the next one. */
+/** Joins commands with pipes, such as one of the sed commands above and `kubectl apply`. */
 export const formatPipeline = (...commands: readonly string[]): string => commands.join(' |\n  ')

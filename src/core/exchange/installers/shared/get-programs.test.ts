@@ -11,16 +11,16 @@ import {
 } from './get-programs.ts'
 
 test('names the programs that the steps use', () => {
-  expect(formatProgramTitles(listRequiredPrograms(getTarget('helm'), false))).toBe(
+  expect(formatProgramTitles(listRequiredPrograms(getTarget('helm'), { needsKindCluster: false }))).toBe(
     'kubectl, Helm, vCluster CLI',
   )
-  expect(formatProgramTitles(listRequiredPrograms(getTarget('vcluster'), true))).toBe(
+  expect(formatProgramTitles(listRequiredPrograms(getTarget('vcluster'), { needsKindCluster: true }))).toBe(
     'kind, kubectl, vCluster CLI',
   )
 })
 
 test('one command for macOS, one for each program on Windows', () => {
-  const programs = listRequiredPrograms(getTarget('vcluster'), true)
+  const programs = listRequiredPrograms(getTarget('vcluster'), { needsKindCluster: true })
   expect(formatProgramInstallScript('macos', programs, '0.38.0')).toBe(
     'brew install kind kubectl loft-sh/tap/vcluster',
   )
@@ -29,7 +29,11 @@ test('one command for macOS, one for each program on Windows', () => {
 
 test.each(['macos', 'linux', 'windows'] as const)('every command is right: %s', (system) => {
   const commands = [
-    formatProgramInstallScript(system, listRequiredPrograms(getTarget('helm'), true), '0.38.0'),
+    formatProgramInstallScript(
+      system,
+      listRequiredPrograms(getTarget('helm'), { needsKindCluster: true }),
+      '0.38.0',
+    ),
     joinScriptParts(createLocalCluster(1, system)),
   ]
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])

@@ -17,12 +17,12 @@ interface Program {
 }
 
 /** Returns commands that download a single binary and install it in /usr/local/bin. */
-const downloadBinary = (name: string, url: string): readonly string[] => [
+const listBinaryInstallCommands = (name: string, url: string): readonly string[] => [
   formatInlineCommand('curl', { shellText: `-fL "${url}"` }, redirectToFile(name)),
   formatCommandText('sudo install', name, '/usr/local/bin'),
 ]
 
-const github = 'https://github.com'
+const githubUrl = 'https://github.com'
 
 /**
  * Where the makers of each program publish it (kubernetes.io/docs/tasks/tools, helm.sh/docs/intro/install,
@@ -35,14 +35,17 @@ const programs = {
     brew: 'kind',
     winget: 'Kubernetes.kind',
     linux: () =>
-      downloadBinary('kind', `${github}/kubernetes-sigs/kind/releases/latest/download/kind-linux-$arch`),
+      listBinaryInstallCommands(
+        'kind',
+        `${githubUrl}/kubernetes-sigs/kind/releases/latest/download/kind-linux-$arch`,
+      ),
   },
   kubectl: {
     title: 'kubectl',
     brew: 'kubectl',
     winget: 'Kubernetes.kubectl',
     linux: () =>
-      downloadBinary(
+      listBinaryInstallCommands(
         'kubectl',
         'https://dl.k8s.io/release/$(curl -fL https://dl.k8s.io/release/stable.txt)/bin/linux/$arch/kubectl',
       ),
@@ -62,28 +65,27 @@ const programs = {
     brew: 'loft-sh/tap/vcluster',
     winget: 'loft-sh.vcluster',
     linux: (version) =>
-      downloadBinary(
+      listBinaryInstallCommands(
         'vcluster',
-        `${github}/loft-sh/vcluster/releases/download/v${version}/vcluster-linux-$arch`,
+        `${githubUrl}/loft-sh/vcluster/releases/download/v${version}/vcluster-linux-$arch`,
       ),
   },
 } as const satisfies Readonly<Record<string, Program>>
 
 type ProgramId = keyof typeof programs
 
-/**
- * Lists the programs that the install steps use. `isLocal` adds kind, which creates a host cluster on the
- * user's own computer.
- */
-export const listRequiredPrograms = (
+/** Lists the programs that the install steps use. kind creates a host cluster on the user's own computer. */
+export function listRequiredPrograms(
   { runsHelm }: Pick<DownloadFormat, 'runsHelm'>,
-  isLocal: boolean,
-): readonly ProgramId[] => [
-  ...(isLocal ? (['kind'] as const) : []),
-  'kubectl',
-  ...(runsHelm ? (['helm'] as const) : []),
-  'vcluster',
-]
+  { needsKindCluster }: { readonly needsKindCluster: boolean },
+): readonly ProgramId[] {
+  const programIds: ProgramId[] = []
+  if (needsKindCluster) programIds.push('kind')
+  programIds.push('kubectl')
+  if (runsHelm) programIds.push('helm')
+  programIds.push('vcluster')
+  return programIds
+}
 
 export const formatProgramTitles = (ids: readonly ProgramId[]): string =>
   ids.map((id) => programs[id].title).join(', ')
@@ -105,18 +107,17 @@ export function formatProgramInstallScript(
 }
 
 /** The limit for the workers of a kind cluster. On one computer, a higher number is usually a typo. */
-const maxWorkers = 9
+const maxWorkerCount = 9
 
 /**
- * Creates a cluster with kind, and points kubectl to it. Once there are workers, kind keeps pods off its
- * control-plane node, so each of the `nodes` is a worker.
+ * Returns the script that creates a cluster with kind, and points kubectl to it. Once there are workers, kind
+ * keeps pods off its control-plane node, so `nodeCount` counts only workers.
  */
-export function createLocalCluster(nodes: number, system: OperatingSystem): Script {
-  if (nodes < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
-  const workers = '  - role: worker\n'.repeat(Math.min(nodes, maxWorkers))
-  const config = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
-  return buildScriptWithInput(
-    { readingCommand: formatCommandText('kind create cluster', ['--config', '-']), input: config },
-    system === 'windows' ? 'powershell' : 'posix',
-  )
+export function createLocalCluster(nodeCount: number, system: OperatingSystem): Script {
+  if (nodeCount < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
+  const workers = '  - role: worker\n'.repeat(Math.min(nodeCount, maxWorkerCount))
+  const kindConfig = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
+  const createCommand = formatCommandText('kind create cluster', ['--config', '-'])
+  const shell = system === 'windows' ? 'powershell' : 'posix'
+  return buildScriptWithInput({ readingCommand: createCommand, input: kindConfig }, shell)
 }

@@ -9,140 +9,166 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 
 // The first two steps of an installation: checking the host cluster, and creating the objects that must exist
 // before the first pod starts. A host check is one thing that the host cluster must have, such as a storage
-// class or a Secret. In a check, `needs` is the required object, and `help` says how to create it. Help of
-// the kind `preparation` is a command that the user runs before the installation.
+// class or a Secret.
 
 /** The requirements of an installation for the host cluster. */
 interface HostRequirements {
   readonly config: Pick<Config, 'cluster' | 'release' | 'confirmedChecks'>
   readonly manifests: readonly Manifest[]
   readonly manualHostChecks: readonly HostCheck[]
-  /** Whether the virtual cluster is one of a group that is installed together. */
+  /** Whether the virtual cluster is part of a fleet, so that the user repeats the commands for each name. */
   readonly isOneOfSeveral?: boolean
 }
 
-/**
- * Checks whether the user must create the namespace, because an object in it, such as a Secret, must exist
- * before the installation.
- */
-export const needsNamespace = ({ config, manualHostChecks }: HostRequirements): boolean =>
-  manualHostChecks.some(({ id }) => id === `namespace/${config.release.namespace}`)
-
-/** Returns true if a check can only pass after the step that prepares the installation. */
-const needsPreparation = ({ help, requiredObject }: HostCheck, requirements: HostRequirements): boolean =>
-  help?.kind === 'preparation' ||
-  (needsNamespace(requirements) && requiredObject.namespace === requirements.config.release.namespace)
+/** These patterns match the placeholders `USER` and `PASSWORD` as whole words. */
+const userPlaceholderPattern = /\bUSER\b/
+const passwordPlaceholderPattern = /\bPASSWORD\b/
 
 /**
- * Returns the read-only step that checks the host cluster: one block of commands if all checks are simple,
- * else a checklist.
- * @param mustBeFree whether to check also that nothing is installed under the name yet
+ * Returns the read-only step that checks the host cluster. It is one block of commands if only storage
+ * classes must be checked, and else a checklist.
  */
 export function buildHostCheckInstallStep(
-  mustBeFree: boolean,
   requirements: HostRequirements,
   shell: Shell,
+  { canOverwriteRelease }: { readonly canOverwriteRelease: boolean },
 ): InstallStep {
-  const { cluster, release } = requirements.config
-  const checks = requirements.manualHostChecks.filter((check) => !needsPreparation(check, requirements))
-  const nameChecks = mustBeFree && !release.isUpgrade ? [buildFreeNameCheck(requirements)] : []
-  // Simple checks are storage classes that the overview of the cluster lists anyway. Other checks get a row
-  // each.
-  const isSimple = checks.every(isCoveredByOverview)
-  const { commands, expected } = buildHostOverview(
-    cluster.platform,
-    requirements.manifests,
-    isSimple ? checks : [],
+  const hostChecks = requirements.manualHostChecks.filter(
+    (check) => !passesOnlyAfterPreparation(check, requirements),
   )
-  const step = { id: 'check', title: t`Check the host cluster` }
-  const rows = [...(isSimple ? [] : checks), ...nameChecks]
-  const allCommands = [...commands, ...new Set(rows.map(({ command }) => command))]
-  if (isSimple) {
-    const note = [expected, ...nameChecks.map((check) => check.expectedOutput)].join(' ')
-    return createInstallStep({ ...step, note }, allCommands, shell)
+  const mustNamespaceBeUnused = canOverwriteRelease && !requirements.config.release.isUpgrade
+  const namespaceChecks = mustNamespaceBeUnused ? [buildUnusedNamespaceCheck(requirements)] : []
+  if (hostChecks.every(isCoveredByOverview)) {
+    return buildShortCheckStep(requirements, hostChecks, namespaceChecks, shell)
   }
+  return buildChecklistStep(requirements, [...hostChecks, ...namespaceChecks], shell)
+}
+
+/** Builds the check step as one block of commands, with a note on what they must print. */
+function buildShortCheckStep(
+  { config, manifests }: HostRequirements,
+  storageClassChecks: readonly HostCheck[],
+  namespaceChecks: readonly HostCheck[],
+  shell: Shell,
+): InstallStep {
+  const basicCheck = buildHostOverview(config.cluster.platform, manifests, storageClassChecks)
+  const note = [basicCheck.expected, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
+  const commands = [...basicCheck.commands, ...namespaceChecks.map((check) => check.command)]
+  return createInstallStep({ id: 'check', title: t`Check the host cluster`, note }, commands, shell)
+}
+
+/**
+ * Builds the check step as a checklist: a row for the kubectl context and the nodes, and a row for each
+ * check.
+ */
+function buildChecklistStep(
+  { config, manifests }: HostRequirements,
+  checks: readonly HostCheck[],
+  shell: Shell,
+): InstallStep {
+  const basicCheck = buildHostOverview(config.cluster.platform, manifests, [])
   const contextRow = {
     id: 'context',
     title: t`kubectl uses the right cluster, with enough nodes`,
-    script: buildShellScript(commands.join('\n'), shell),
-    expected,
+    script: buildShellScript(basicCheck.commands.join('\n'), shell),
+    expected: basicCheck.expected,
     remedies: [],
   }
-  return createInstallStep(
-    { ...step, checklist: [contextRow, ...rows.map((check) => buildChecklistRow(check, shell))] },
-    allCommands,
-    shell,
-  )
+  const checklist = [contextRow, ...checks.map((check) => buildChecklistRow(check, shell))]
+  const commands = [...basicCheck.commands, ...new Set(checks.map((check) => check.command))]
+  return createInstallStep({ id: 'check', title: t`Check the host cluster`, checklist }, commands, shell)
 }
 
 /** Returns the check that nothing is installed in the namespace of the release yet. */
-function buildFreeNameCheck(requirements: HostRequirements): HostCheck {
+function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
   const { namespace } = requirements.config.release
-  const [command, expectedOutput] = needsNamespace(requirements)
-    ? [
-        formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]),
-        'No resources found',
-      ]
-    : [formatCommandText('kubectl get', 'namespace', namespace), 'not found']
+  // If the user creates the namespace before the installation, it may exist already, but must have no
+  // workloads.
+  const canNamespaceExist = needsNamespace(requirements)
+  const command = canNamespaceExist
+    ? formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
+    : formatCommandText('kubectl get', 'namespace', namespace)
+  const kubectlMessage = canNamespaceExist ? 'No resources found' : 'not found'
   return {
     id: 'free-name',
     requiredObject: { kind: 'Namespace', namespace: null, name: namespace },
     title: t`Nothing is installed in ${namespace} yet`,
     command,
     expectedOutput: requirements.isOneOfSeveral
-      ? t`For each name, the last command should print “${expectedOutput}”. If it does not, this tool would change the existing installation.`
-      : t`The last command should print “${expectedOutput}”. If it does not, choose another name: this tool would change the existing installation.`,
+      ? t`For each name, the last command should print “${kubectlMessage}”. If it does not, this tool would change the existing installation.`
+      : t`The last command should print “${kubectlMessage}”. If it does not, choose another name: this tool would change the existing installation.`,
   }
 }
 
 /**
- * Returns the step that creates what must exist before the first pod starts, in the order of the checks;
- * empty if nothing is needed.
+ * Checks whether the user must create the namespace, because an object in it, such as a Secret, must exist
+ * before the installation.
  */
-export function buildPrepareSteps(requirements: HostRequirements, shell: Shell): readonly InstallStep[] {
-  const checks = requirements.manualHostChecks.filter(
-    (check) =>
-      needsPreparation(check, requirements) && !requirements.config.confirmedChecks.includes(check.id),
-  )
-  if (checks.length === 0) return []
-  const preparationCommands = checks.flatMap(({ help }) => (help?.kind === 'preparation' ? [help.text] : []))
-  const manualChecks = checks.filter(({ help }) => help?.kind !== 'preparation')
-  const commands = preparationCommands.join('\n')
-  const notes = [
-    ...(commands.includes('docker buildx')
-      ? [
-          t`Run this on a machine that can reach both the internet and your registry, after “docker login” and “helm registry login”.`,
-        ]
-      : []),
-    ...explainPlaceholders(commands),
-    ...(manualChecks.length > 0 ? [t`Create your own objects in the namespace before you install.`] : []),
-  ]
-  // A checklist is needed only if the user must create objects for which we have no command.
-  const step = {
-    id: 'prepare',
-    title: t`Prepare`,
-    note: notes.join(' '),
-    ...(manualChecks.length > 0 && { checklist: checks.map((check) => buildChecklistRow(check, shell)) }),
-  }
-  return [
-    createInstallStep(step, [...preparationCommands, ...manualChecks.map((check) => check.command)], shell),
-  ]
+export function needsNamespace({ config, manualHostChecks }: HostRequirements): boolean {
+  const namespaceCheckId = `namespace/${config.release.namespace}`
+  return manualHostChecks.some(({ id }) => id === namespaceCheckId)
 }
 
-/** Says how to replace the words in capitals that stand for secret values in the commands. */
-function explainPlaceholders(commands: string): readonly string[] {
-  const passwordNote = /\bUSER\b/.test(commands)
-    ? t`Replace USER and PASSWORD.`
-    : t`Replace each PASSWORD with the value of its key.`
-  return [
-    ...(/\bPASSWORD\b/.test(commands) ? [passwordNote] : []),
-    ...(commands.includes('=WHOLE_')
-      ? [
-          t`Replace each word that starts with WHOLE_ with the whole value of the variable, not only its password.`,
-        ]
-      : []),
-    ...(commands.includes('PERCENT_ENCODED_')
-      ? [t`Fill in each PERCENT_ENCODED_ login as it would be written in a URL: @ becomes %40.`]
-      : []),
-  ]
+function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirements): boolean {
+  if (check.help?.kind === 'preparation') return true
+  const isInReleaseNamespace = check.requiredObject.namespace === requirements.config.release.namespace
+  return isInReleaseNamespace && needsNamespace(requirements)
+}
+
+/**
+ * Returns a list with the one step that creates what must exist before the first pod starts, or an empty list
+ * if nothing is needed.
+ */
+export function buildPrepareSteps(requirements: HostRequirements, shell: Shell): readonly InstallStep[] {
+  const { manualHostChecks, config } = requirements
+  const openChecks = manualHostChecks.filter(
+    (check) => passesOnlyAfterPreparation(check, requirements) && !config.confirmedChecks.includes(check.id),
+  )
+  if (openChecks.length === 0) return []
+
+  const createCommands: string[] = []
+  // The user must create the objects for which we have no command, so we can only verify that they exist.
+  const verifyCommands: string[] = []
+  for (const { help, command } of openChecks) {
+    if (help?.kind === 'preparation') createCommands.push(help.text)
+    else verifyCommands.push(command)
+  }
+  const mustUserCreateObjects = verifyCommands.length > 0
+  const notes = explainPreparationScript(createCommands.join('\n'))
+  if (mustUserCreateObjects) notes.push(t`Create your own objects in the namespace before you install.`)
+
+  const step = { id: 'prepare', title: t`Prepare`, note: notes.join(' ') }
+  if (!mustUserCreateObjects) return [createInstallStep(step, createCommands, shell)]
+  const checklist = openChecks.map((check) => buildChecklistRow(check, shell))
+  return [createInstallStep({ ...step, checklist }, [...createCommands, ...verifyCommands], shell)]
+}
+
+/** Says where to run the script, and how to replace the words in capitals that stand for secret values. */
+function explainPreparationScript(script: string): string[] {
+  const notes: string[] = []
+  const copiesImages = script.includes('docker buildx')
+  if (copiesImages) {
+    notes.push(
+      t`Run this on a machine that can reach both the internet and your registry, after “docker login” and “helm registry login”.`,
+    )
+  }
+  if (passwordPlaceholderPattern.test(script)) {
+    const hasUserPlaceholder = userPlaceholderPattern.test(script)
+    notes.push(
+      hasUserPlaceholder
+        ? t`Replace USER and PASSWORD.`
+        : t`Replace each PASSWORD with the value of its key.`,
+    )
+  }
+  const hasWholeValuePlaceholder = script.includes('=WHOLE_')
+  if (hasWholeValuePlaceholder) {
+    notes.push(
+      t`Replace each word that starts with WHOLE_ with the whole value of the variable, not only its password.`,
+    )
+  }
+  const hasUrlLoginPlaceholder = script.includes('PERCENT_ENCODED_')
+  if (hasUrlLoginPlaceholder) {
+    notes.push(t`Fill in each PERCENT_ENCODED_ login as it would be written in a URL: @ becomes %40.`)
+  }
+  return notes
 }

@@ -13,26 +13,32 @@ import { buildDownloadValues } from './download-values.ts'
 // Docker driver.
 
 /**
- * Returns the install steps. The given deployment mode is used even if the values of the config suggest
- * another.
+ * Returns the install steps for the deployment mode of the given installer, even if the config suggests
+ * another mode.
+ * @param valuesFileName null if the user pastes the values instead of saving a file
  */
 export function buildHostlessInstallSteps(
   { deploymentMode, buildSteps }: HostlessInstaller,
   config: Pick<Config, 'chart' | 'cluster' | 'release' | 'overrides'>,
   chart: InstalledChart,
-  file: string | null,
+  valuesFileName: string | null,
 ): readonly HostlessStep[] {
-  // Without `previous`, the running release, only the tool decides on the deployment mode.
-  const machines = planMachines({
-    ...config,
-    cluster: { ...config.cluster, previous: null, tool: deploymentMode },
-  })
-  const minor = parseMinorNumber(config.chart) ?? 0
-  const isLicensed = listEnabledProFeatures({ values: config.overrides, chartMinor: minor }).length > 0
+  // Each deployment mode is also the ID of an installer (`tool`). A running release (`previous`) would take
+  // precedence over that ID, so it is left out.
+  const clusterInThisMode = { ...config.cluster, previous: null, tool: deploymentMode }
+  const machines = planMachines({ ...config, cluster: clusterInThisMode })
+  if (!machines) return []
+  const chartMinor = parseMinorNumber(config.chart) ?? 0
+  const needsLicence = listEnabledProFeatures({ values: config.overrides, chartMinor }).length > 0
   const isFips = usesFips(config.overrides)
-  return machines
-    ? buildSteps({ name: config.release.name, chart, machines, isLicensed, isFips, valuesFileName: file })
-    : []
+  return buildSteps({
+    name: config.release.name,
+    chart,
+    machines,
+    isLicensed: needsLicence,
+    isFips,
+    valuesFileName,
+  })
 }
 
 /**
@@ -40,21 +46,35 @@ export function buildHostlessInstallSteps(
  * read a single file.
  */
 export function buildHostlessFiles(
-  install: HostlessInstaller,
+  installer: HostlessInstaller,
   scriptName: string,
   input: DownloadInput,
-  note: string,
+  usageNote: string,
 ): ReturnType<DownloadFormat['buildFiles']> {
-  const { config, catalog, view } = input
   const [valuesFile] = buildDownloadValues({ ...input, secrets: null }).files
-  const commands = config.release.isUpgrade
-    ? install.buildUpgradeCommand(config.release.name, catalog, valuesFile.name, config.overrides)
-    : buildHostlessInstallSteps(install, config, catalog, valuesFile.name).find(({ id }) => id === 'install')
-        ?.commands
-  const [rejection] = view.helmRejections
+  const script = formatInstallOrUpgrade(installer, input, valuesFile.name)
+  const notes: string[] = []
+  const [rejection] = input.view.helmRejections
+  if (rejection) notes.push(t`vCluster rejects these values: ${rejection.message}`)
+  notes.push(usageNote)
   return {
     ok: true,
-    files: [{ name: scriptName, text: `${commands?.text ?? ''}\n`, language: 'shell' }, valuesFile],
-    notes: [...(rejection ? [t`vCluster rejects these values: ${rejection.message}`] : []), note],
+    files: [{ name: scriptName, text: `${script}\n`, language: 'shell' }, valuesFile],
+    notes,
   }
+}
+
+function formatInstallOrUpgrade(
+  installer: HostlessInstaller,
+  { config, catalog }: DownloadInput,
+  valuesFileName: string,
+): string {
+  // The catalog of a chart has all the details that the commands need, such as the version.
+  const chart: InstalledChart = catalog
+  if (config.release.isUpgrade) {
+    return installer.buildUpgradeCommand(config.release.name, chart, valuesFileName, config.overrides).text
+  }
+  const steps = buildHostlessInstallSteps(installer, config, chart, valuesFileName)
+  const installStep = steps.find(({ id }) => id === 'install')
+  return installStep?.commands.text ?? ''
 }

@@ -90,7 +90,7 @@ export const createKubectlApplyInstallCommands = (
     ...listLaterCommands(context),
   ],
   installFirstEtcdMember: (context) => [
-    formatPipeline(formatOneReplicaFilter('values', ...listObjectFiles(context)), applyStdinCommand),
+    formatPipeline(formatOneReplicaFilter(...listObjectFiles(context)), applyStdinCommand),
     ...listLaterCommands(context),
   ],
 })

@@ -5,7 +5,7 @@ import { type Script, buildShellScript, type Shell } from '../../../text/shell/s
 /** How to add something that the host cluster lacks. */
 export interface Remedy {
   readonly title: string
-  /** With several, the note of each says when it applies. */
+  /** The scripts to choose from. If there are several, the note of each script says when it applies. */
   readonly alternatives: readonly { readonly note: string; readonly script: Script }[]
 }
 
@@ -18,7 +18,7 @@ export interface ChecklistRow {
   readonly script: Script
   readonly expected: string
   readonly remedies: readonly Remedy[]
-  /** Whether each of several virtual clusters needs its own object. */
+  /** Whether each virtual cluster of a fleet needs its own object. */
   readonly isForEach?: boolean
 }
 
@@ -28,13 +28,13 @@ export interface InstallStep {
   readonly id: string
   readonly title: string
   readonly script: Script
-  /** The expected result, in a few words. */
+  /** What the user should see afterwards, such as "you should see 3 nodes, all Ready". */
   readonly result: string
   /** Further advice for the user. */
   readonly note: string
-  /** Whether the commands read the target's files, so that these must be saved first. */
+  /** Whether the commands read the downloaded files, so that the user must save the files first. */
   readonly readsFiles: boolean
-  /** The script, split into one row for each requirement. Unset if one sentence is enough. */
+  /** The script, split into one row for each requirement. Unset if the step is shown as a single script. */
   readonly checklist?: readonly ChecklistRow[]
 }
 

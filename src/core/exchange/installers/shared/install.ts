@@ -13,26 +13,19 @@ import type { InstallContributions } from '../../../cluster/needs/prerequisites.
 import { buildConnectCommand, buildWorkerTokenCommand } from './commands.ts'
 import { type PlatformConnection, buildPlatformConnection } from './connect-platform.ts'
 import { buildDeployIntoSteps } from './deploy-into.ts'
-import { describeCommit } from './describe-commit.ts'
-import type { ValuesDelivery } from './values-delivery.ts'
+import { buildCommitAndStageSteps, canInstallFromGit, type FilesToInstall } from './install-stage-steps.ts'
 import type { HostlessInstaller } from './hostless-step.ts'
-import {
-  type InstallCommands,
-  type InstallContext,
-  type InstallStage,
-  buildInstallStages,
-} from './install-files.ts'
+import { type InstallCommands, type InstallContext, buildInstallStages } from './install-files.ts'
 import { buildHostCheckInstallStep, needsNamespace, buildPrepareSteps } from './host-steps.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
-import { isPrivateFile } from './private-files.ts'
 import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
 
-// Puts together the instructions for installing a virtual cluster with one target (a tool such as Helm or
-// Flux, or plain manifests).
+// Puts together the instructions for installing a virtual cluster from one download format, such as the files
+// for Helm or Flux, or plain manifests.
 
 /** The virtual cluster to install. */
-export interface InstallRequest extends Omit<InstallContext, 'valuesOptions' | 'isNamespaceCreated'> {
+export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effective: JsonObject
   /** What the host cluster must have. */
@@ -41,10 +34,6 @@ export interface InstallRequest extends Omit<InstallContext, 'valuesOptions' | '
   readonly setUps?: readonly InstallContributions[]
   /** Pods that will wait for a node. */
   readonly nodeShortage?: Shortage | null
-  /** How the command gets the values; unset if it reads the files. */
-  readonly delivery?: ValuesDelivery
-  /** Whether the files contain passwords, so that they must not be committed. */
-  readonly hasSecrets: boolean
   /**
    * Whether the virtual cluster is part of a fleet whose tool would upgrade an existing release of the same
    * name.
@@ -52,220 +41,155 @@ export interface InstallRequest extends Omit<InstallContext, 'valuesOptions' | '
   readonly isOneOfSeveral?: boolean
 }
 
-const formatSecretsNote = (): string =>
-  t`The values contain a password. Encrypt the file that has it before you commit it.`
-
-/**
- * Returns all steps from files to a reachable cluster: check the host cluster, install, wait, create the DNS
- * record, connect.
- */
+/** Returns all steps from the downloaded files to a virtual cluster that the user can reach. */
 export function buildInstallSteps(
-  target: DownloadFormat,
+  format: DownloadFormat,
   request: InstallRequest,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
-  const { config, files, delivery, effective: values } = request
-  const platform = buildPlatformConnection(target, {
-    values,
-    chartMinor: parseMinorNumber(config.chart) ?? 0,
+  const { config, effective } = request
+  const chartMinor = parseMinorNumber(config.chart) ?? 0
+  const licensing = buildPlatformConnection(format, {
+    values: effective,
+    chartMinor,
     release: config.release,
   })
-  // Standalone and Docker have steps of their own. The licence step goes before their installation.
-  if ('deploymentMode' in target.install) {
-    const steps = buildHostlessSteps(target.install, request, shell)
-    return steps.toSpliced(
-      steps.findIndex(({ id }) => id === 'install'),
-      0,
-      ...buildLicenceSteps(platform, request, shell),
-    )
+  const licenceSteps = licensing ? [buildLicenceStep(licensing, request, shell)] : []
+  const installer = format.install
+  if ('deploymentMode' in installer) {
+    const steps = buildStandaloneOrDockerSteps(installer, request, shell)
+    const installIndex = steps.findIndex(({ id }) => id === 'install')
+    return steps.toSpliced(installIndex, 0, ...licenceSteps)
   }
-  // Find out what the earlier steps create.
-  const hasNamespace = needsNamespace(request) || platform?.secret?.namespace === config.release.namespace
-  // The licence step creates its Secret only after the host cluster is checked, so the check for that Secret
-  // is left out.
-  const checks = request.manualHostChecks.filter(
-    ({ requiredObject }) =>
-      requiredObject.kind !== 'Secret' || requiredObject.name !== platform?.secret?.name,
+
+  const stages = buildInstallStages(
+    installer,
+    buildInstallContext(request, licensing),
+    canInstallFromGit(format),
   )
-  const installation: InstallContext = {
-    ...request,
-    isNamespaceCreated: hasNamespace,
-    ...(delivery && { valuesOptions: delivery.options }),
-  }
-  // Build the steps that install: one stage, or two if etcd members must join later.
-  const [firstStage, joinStage] = buildInstallStages(target.install, installation, followsGit(target))
-  const commit = target.commitEffect && !request.hasSecrets ? buildCommitStep(request, shell) : null
-  let note = firstStage?.note ?? ''
-  // The tool's usual note is about the pods, which the next step shows anyway. With `delivery`, only the note
-  // on etcd members is kept.
-  if (delivery && !joinStage) note = ''
-  else if (target.commitEffect && !commit) note = formatSecretsNote()
-  const stages = [
-    ...(firstStage
-      ? [buildStageStep('install', t`Install`, { ...firstStage, note }, delivery?.input ?? '', shell)]
-      : []),
-    ...(joinStage ? [buildStageStep('join', t`Add the other etcd members`, joinStage, '', shell)] : []),
-  ].map((step) => ({ ...step, readsFiles: delivery ? delivery.inFile !== null : files.length > 0 }))
-  // The name must be unused if the tool would change an existing release of that name. That includes any
-  // second stage, which is an upgrade.
-  const mustBeFree =
-    request.isOneOfSeveral === true ||
-    target.install.takesOverExistingRelease(config.release) ||
-    joinStage !== undefined
-  // Set-ups, such as OIDC, add steps that run either on the host cluster or inside the virtual cluster.
-  const buildSetUpSteps = ({ isInside }: { readonly isInside: boolean }): readonly InstallStep[] =>
-    (request.setUps ?? [])
-      .flatMap((setUp) => setUp.listPostInstallSteps?.(values, config) ?? [])
-      .filter((step) => step.runsInVirtualCluster === isInside)
-      .map(({ id, title, note: text, commands }) =>
-        createInstallStep({ id, title, note: text }, commands, shell),
-      )
+  const hostRequirements = omitLicenceSecretCheck(request, licensing)
+  // A second stage is an upgrade, which would change an existing release of the same name too.
+  const canOverwriteRelease =
+    request.isOneOfSeveral === true || installer.takesOverExistingRelease(config.release) || stages.length > 1
   return [
-    buildHostCheckInstallStep(mustBeFree, { ...request, manualHostChecks: checks }, shell),
+    buildHostCheckInstallStep(hostRequirements, shell, { canOverwriteRelease }),
     ...buildAddNodesSteps(request, shell),
-    ...buildPrepareSteps({ ...request, manualHostChecks: checks }, shell),
-    ...buildLicenceSteps(platform, request, shell),
-    ...(commit ? orderCommitAndStages(target, commit, stages) : stages),
-    buildWaitStep(target.install, request, shell),
-    ...buildSetUpSteps({ isInside: false }),
+    ...buildPrepareSteps(hostRequirements, shell),
+    ...licenceSteps,
+    ...buildCommitAndStageSteps(format, request, stages, shell),
+    buildWaitStep(installer, request, shell),
+    ...buildSetUpSteps(request, shell, { isInVirtualCluster: false }),
     buildConnectStep(request, shell),
     ...buildJoinNodesSteps(request, shell),
-    ...buildSetUpSteps({ isInside: true }),
-    ...buildDeployIntoSteps(target.writeWorkloadDeployment, request, shell),
+    ...buildSetUpSteps(request, shell, { isInVirtualCluster: true }),
+    ...buildDeployIntoSteps(format.writeWorkloadDeployment, request, shell),
   ]
 }
 
-const followsGit = ({ commitEffect }: DownloadFormat): boolean =>
-  commitEffect === 'installs' || commitEffect === 'may-install'
-
 /**
- * Orders the commit and the install stages. If the tool installs from Git and there are two stages, the
- * commit comes last, or all etcd members would start together. If the commit alone installs, a single stage
- * is left out.
+ * Adds what the install commands must know: whether an earlier step creates the namespace, and which options
+ * pass the values.
  */
-function orderCommitAndStages(
-  target: DownloadFormat,
-  commit: InstallStep,
-  stages: readonly InstallStep[],
-): readonly InstallStep[] {
-  if (followsGit(target) && stages.length > 1) return [...stages, commit]
-  return target.commitEffect === 'installs' ? [commit] : [commit, ...stages]
+function buildInstallContext(request: InstallRequest, licensing: PlatformConnection | null): InstallContext {
+  const isLicenceSecretInNamespace = licensing?.secret?.namespace === request.config.release.namespace
+  const context = { ...request, isNamespaceCreated: needsNamespace(request) || isLicenceSecretInNamespace }
+  return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
 /**
- * Returns the steps for Standalone or Docker. Standalone always uses a POSIX shell, and accepts pasted
- * values. Docker always uses a file, because every upgrade needs it again.
+ * Leaves out the check for the Secret of the licence, which is created only after the host cluster is
+ * checked.
  */
-function buildHostlessSteps(
-  install: HostlessInstaller,
+function omitLicenceSecretCheck(
+  request: InstallRequest,
+  licensing: PlatformConnection | null,
+): InstallRequest {
+  const isLicenceSecretCheck = ({ requiredObject }: HostCheck): boolean =>
+    requiredObject.kind === 'Secret' && requiredObject.name === licensing?.secret?.name
+  return {
+    ...request,
+    manualHostChecks: request.manualHostChecks.filter((check) => !isLicenceSecretCheck(check)),
+  }
+}
+
+/**
+ * Standalone runs on a server: it always uses a POSIX shell, and accepts pasted values. Docker always uses a
+ * values file, because every upgrade needs the file again.
+ */
+function buildStandaloneOrDockerSteps(
+  installer: HostlessInstaller,
   { config, chart, delivery }: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
-  const { saveValuesOnServerCommand = '' } = install
+  const { saveValuesOnServerCommand = '' } = installer
   const runsOnServer = saveValuesOnServerCommand !== ''
   const pastedValues = runsOnServer ? (delivery?.input ?? '') : ''
-  const isPasted = pastedValues !== ''
-  const valuesFile = isPasted ? null : 'values.yaml'
-  return buildHostlessInstallSteps(install, config, chart, valuesFile).map(({ commands, ...step }) => ({
-    ...step,
-    readsFiles: step.id === 'install' && !isPasted,
-    script:
-      step.id === 'install' && isPasted
-        ? buildScriptWithInput(
-            { readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text },
-            'posix',
-          )
-        : buildShellScript(commands.text, runsOnServer ? 'posix' : shell),
-  }))
+  const hasPastedValues = pastedValues !== ''
+  const valuesFileName = hasPastedValues ? null : 'values.yaml'
+  return buildHostlessInstallSteps(installer, config, chart, valuesFileName).map(
+    ({ commands, ...step }): InstallStep => {
+      const needsValues = step.id === 'install'
+      if (needsValues && hasPastedValues) {
+        const script = buildScriptWithInput({ readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text }, 'posix')
+        return { ...step, readsFiles: false, script }
+      }
+      const script = buildShellScript(commands.text, runsOnServer ? 'posix' : shell)
+      return { ...step, readsFiles: needsValues, script }
+    },
+  )
 }
 
 /** Returns the step that adds nodes to the host cluster, if the user has decided to add some. */
 function buildAddNodesSteps({ config }: InstallRequest, shell: Shell): readonly InstallStep[] {
-  const nodes = readPlannedNodeGrowth(config)
-  if (!nodes) return []
-  const missingCount = nodes.to - nodes.from
-  const step = {
-    id: 'nodes',
-    title: missingCount === 1 ? t`Add a node` : t`Add ${missingCount} nodes`,
-    result: t`you should see ${nodes.to} nodes, all Ready`,
-  } as const
-  return [createInstallStep(step, [formatCommandText('kubectl get', 'nodes')], shell)]
-}
-
-function buildLicenceSteps(
-  platform: PlatformConnection | null,
-  request: InstallRequest,
-  shell: Shell,
-): readonly InstallStep[] {
-  if (!platform) return []
-  const { title, reason: result, note, commands, secret } = platform
-  const { namespace, isUpgrade } = request.config.release
-  const isFirstInNamespace = secret?.namespace === namespace && !isUpgrade && !needsNamespace(request)
-  const createNamespace = isFirstInNamespace ? [formatCommandText('kubectl create namespace', namespace)] : []
+  const nodeGrowth = readPlannedNodeGrowth(config)
+  if (!nodeGrowth) return []
+  const missingCount = nodeGrowth.to - nodeGrowth.from
+  const title = missingCount === 1 ? t`Add a node` : t`Add ${missingCount} nodes`
+  const result = t`you should see ${nodeGrowth.to} nodes, all Ready`
   return [
-    createInstallStep(
-      { id: 'licence', title, result, note },
-      [...createNamespace, ...commands.map(({ text }) => text)],
-      shell,
-    ),
+    createInstallStep({ id: 'nodes', title, result }, [formatCommandText('kubectl get', 'nodes')], shell),
   ]
 }
 
-/** Returns the step that saves the files in the user's repository. */
-function buildCommitStep(request: InstallRequest, shell: Shell): InstallStep {
-  const files = request.files.filter((name) => !isPrivateFile(name))
-  const step = createInstallStep(
-    {
-      id: 'commit',
-      title:
-        files.length === 1
-          ? t`Save the file in your repository, and commit it`
-          : t`Save the files in your repository, and commit them`,
-    },
-    [
-      formatCommandText('git add', ...files),
-      formatCommandText('git commit', ...describeCommit(request).map((text) => ['--message', text] as const)),
-      formatCommandText('git push'),
-    ],
-    shell,
-  )
-  return { ...step, readsFiles: true }
+/** Returns the step that connects the virtual cluster to vCluster Platform, which provides the licence. */
+function buildLicenceStep(licensing: PlatformConnection, request: InstallRequest, shell: Shell): InstallStep {
+  const { title, reason, note, secret } = licensing
+  const { namespace, isUpgrade } = request.config.release
+  const commands = licensing.commands.map(({ text }) => text)
+  const doesNamespaceExist = isUpgrade || needsNamespace(request)
+  if (secret?.namespace === namespace && !doesNamespaceExist) {
+    commands.unshift(formatCommandText('kubectl create namespace', namespace))
+  }
+  // In place of an expected result, this step shows which features need the licence.
+  return createInstallStep({ id: 'licence', title, result: reason, note }, commands, shell)
 }
 
 /**
- * Returns the step for one stage. If `input` has the values, they are passed on the first command's standard
- * input.
+ * Returns the steps of set-ups, such as OIDC: either those for the virtual cluster, or those for the host
+ * cluster.
  */
-function buildStageStep(
-  id: 'install' | 'join',
-  title: string,
-  { commands, note }: InstallStage,
-  input: string,
+function buildSetUpSteps(
+  { setUps = [], effective, config }: InstallRequest,
   shell: Shell,
-): InstallStep {
-  // A line break ends a command, unless the line ends with a backslash.
-  const [firstCommand = '', ...otherCommands] = commands.split(/(?<! \\)\n/)
-  const script =
-    input === ''
-      ? buildShellScript(commands, shell)
-      : buildScriptWithInput(
-          { readingCommand: firstCommand, input, laterCommands: otherCommands.join('\n') },
-          shell,
-        )
-  return { id, title, script, note, result: '', readsFiles: false }
+  { isInVirtualCluster }: { readonly isInVirtualCluster: boolean },
+): readonly InstallStep[] {
+  return setUps
+    .flatMap((setUp) => setUp.listPostInstallSteps?.(effective, config) ?? [])
+    .filter((step) => step.runsInVirtualCluster === isInVirtualCluster)
+    .map(({ id, title, note, commands }) => createInstallStep({ id, title, note }, commands, shell))
 }
 
 function explainShortage({
   starts: canApiStart,
   survives: survivesNodeFailure,
-  needed: neededNodes,
+  needed: neededNodeCount,
 }: Shortage): string {
-  const wait =
-    neededNodes === null
-      ? t`These pods wait for a node that can run them.`
-      : t`These pods wait until more nodes join.`
-  if (!canApiStart) return `${wait} ${t`Until then, the API will not start.`}`
-  return survivesNodeFailure ? wait : `${wait} ${t`Until then, a failed node may stop the API.`}`
+  const wouldMoreNodesHelp = neededNodeCount !== null
+  const waitNote = wouldMoreNodesHelp
+    ? t`These pods wait until more nodes join.`
+    : t`These pods wait for a node that can run them.`
+  if (!canApiStart) return `${waitNote} ${t`Until then, the API will not start.`}`
+  return survivesNodeFailure ? waitNote : `${waitNote} ${t`Until then, a failed node may stop the API.`}`
 }
 
 function describeRunningPods(count: number): string {
@@ -273,30 +197,27 @@ function describeRunningPods(count: number): string {
   return count === 2 ? t`2 pods, both Running` : t`${count} pods, all Running`
 }
 
-function buildWaitStep(
-  { connectsAfterInstall }: InstallCommands,
-  request: InstallRequest,
-  shell: Shell,
-): InstallStep {
+function describePendingPods(podCount: number, { pods: pendingPods, starts: canApiStart }: Shortage): string {
+  const pendingCount = pendingPods.length
+  // Without the API, the other pods restart or are never created.
+  if (!canApiStart) return t`${pendingCount} Pending`
+  return t`${podCount - pendingCount} Running, ${pendingCount} Pending`
+}
+
+function buildWaitStep(installer: InstallCommands, request: InstallRequest, shell: Shell): InstallStep {
   const { config, manifests, effective, nodeShortage } = request
-  const { pods } = computeFootprint(manifests, effective)
-  const pendingCount = nodeShortage?.pods.length ?? 0
-  // Without the API, other pods restart or are never created.
-  const podsWithShortage = nodeShortage?.starts
-    ? t`${pods - pendingCount} Running, ${pendingCount} Pending`
-    : t`${pendingCount} Pending`
-  const expectedPods = nodeShortage ? podsWithShortage : describeRunningPods(pods)
+  const podCount = computeFootprint(manifests, effective).pods
+  const expectedPods = nodeShortage
+    ? describePendingPods(podCount, nodeShortage)
+    : describeRunningPods(podCount)
   const note = nodeShortage ? explainShortage(nodeShortage) : ''
   // Values that Helm rejects render nothing to count.
   const result = manifests.length === 0 ? '' : t`after a few minutes, you should see ${expectedPods}`
-  return createInstallStep(
-    { id: 'see', title: t`Wait until it runs`, result, note },
-    [
-      ...(connectsAfterInstall ? [formatCommandText('vcluster disconnect')] : []),
-      formatCommandText('kubectl get', 'pods', ['--namespace', config.release.namespace]),
-    ],
-    shell,
-  )
+  const commands: string[] = []
+  // The installer has pointed kubectl to the virtual cluster, but the pods are in the host cluster.
+  if (installer.connectsAfterInstall) commands.push(formatCommandText('vcluster disconnect'))
+  commands.push(formatCommandText('kubectl get', 'pods', ['--namespace', config.release.namespace]))
+  return createInstallStep({ id: 'see', title: t`Wait until it runs`, result, note }, commands, shell)
 }
 
 const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep =>
@@ -313,10 +234,10 @@ const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep
 
 /** With private nodes, no workload runs until one has joined. Auto nodes join by themselves. */
 function buildJoinNodesSteps({ effective, config }: InstallRequest, shell: Shell): readonly InstallStep[] {
-  const isManual =
+  const mustJoinNodesManually =
     read.isTrue(effective, ['privateNodes', 'enabled']) &&
     read.list(effective, ['privateNodes', 'autoNodes']).length === 0
-  if (!isManual || config.release.isUpgrade) return []
+  if (!mustJoinNodesManually || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`
   return [
     createInstallStep({ id: 'workers', title: t`Join nodes`, note }, [buildWorkerTokenCommand().text], shell),

@@ -1,0 +1,118 @@
+import { t } from '../../../../i18n/index.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
+import {
+  buildScriptWithInput,
+  buildShellScript,
+  type Script,
+  type Shell,
+} from '../../../text/shell/script.ts'
+import { describeCommit } from './describe-commit.ts'
+import type { InstallContext, InstallStage } from './install-files.ts'
+import { type InstallStep, createInstallStep } from './install-step.ts'
+import { isPrivateFile } from './private-files.ts'
+import type { DownloadFormat } from './target.ts'
+import type { ValuesDelivery } from './values-delivery.ts'
+
+// The steps that commit the files and install the release. An installation has one stage, or two if embedded
+// etcd must start with one member before the other members join. Each stage becomes one step.
+
+/** The files to install, and how the commands get the values. */
+export interface FilesToInstall extends Pick<InstallContext, 'config' | 'files' | 'manifests'> {
+  /** How the command gets the values; unset if it reads the files. */
+  readonly delivery?: ValuesDelivery
+  /** Whether the files contain passwords, so that they must not be committed. */
+  readonly hasSecrets: boolean
+}
+
+/** Matches a line break that ends a command, because the line does not end with a backslash. */
+const commandEndPattern = /(?<! \\)\n/
+
+/**
+ * Returns a step for each stage and, if the files are meant for Git, the commit, in the order in which the
+ * user runs them.
+ */
+export function buildCommitAndStageSteps(
+  format: DownloadFormat,
+  request: FilesToInstall,
+  stages: readonly InstallStage[],
+  shell: Shell,
+): readonly InstallStep[] {
+  const stageSteps = buildStageSteps(format, request, stages, shell)
+  if (!format.commitEffect || request.hasSecrets) return stageSteps
+  const commitStep = buildCommitStep(request, shell)
+  // If the commit came first, the installer would start all etcd members together.
+  if (canInstallFromGit(format) && stageSteps.length > 1) return [...stageSteps, commitStep]
+  const isCommitEnough = format.commitEffect === 'installs'
+  return isCommitEnough ? [commitStep] : [commitStep, ...stageSteps]
+}
+
+export function canInstallFromGit({ commitEffect }: DownloadFormat): boolean {
+  return commitEffect === 'installs' || commitEffect === 'may-install'
+}
+
+function buildStageSteps(
+  format: DownloadFormat,
+  request: FilesToInstall,
+  stages: readonly InstallStage[],
+  shell: Shell,
+): readonly InstallStep[] {
+  const { delivery, files } = request
+  const [firstStage, joinStage] = stages
+  const readsFiles = delivery ? delivery.inFile !== null : files.length > 0
+  const steps: InstallStep[] = []
+  if (firstStage) {
+    const script = buildScriptWithValues(firstStage.commands, delivery?.input ?? '', shell)
+    const note = findReplacementNote(format, request, stages) ?? firstStage.note
+    steps.push({ id: 'install', title: t`Install`, script, note, result: '', readsFiles })
+  }
+  if (joinStage) {
+    const script = buildShellScript(joinStage.commands, shell)
+    steps.push({
+      id: 'join',
+      title: t`Add the other etcd members`,
+      script,
+      note: joinStage.note,
+      result: '',
+      readsFiles,
+    })
+  }
+  return steps
+}
+
+/** Returns the text that replaces the note of the first stage, or null if the stage keeps its own note. */
+function findReplacementNote(
+  format: DownloadFormat,
+  request: FilesToInstall,
+  stages: readonly InstallStage[],
+): string | null {
+  // The note of a single stage is about the pods, which the next step shows anyway.
+  const shouldOmitNote = request.delivery !== undefined && stages.length === 1
+  if (shouldOmitNote) return ''
+  const canCommitLeakSecrets = format.commitEffect !== null && request.hasSecrets
+  if (canCommitLeakSecrets)
+    return t`The values contain a password. Encrypt the file that has it before you commit it.`
+  return null
+}
+
+/** Passes the values to the first command on its standard input, unless `pastedValues` is empty. */
+function buildScriptWithValues(commands: string, pastedValues: string, shell: Shell): Script {
+  if (pastedValues === '') return buildShellScript(commands, shell)
+  const [firstCommand = '', ...laterCommands] = commands.split(commandEndPattern)
+  return buildScriptWithInput({ readingCommand: firstCommand, input: pastedValues, laterCommands: laterCommands.join('\n') }, shell)
+}
+
+/** Returns the step that saves the files in the user's repository. */
+function buildCommitStep(request: FilesToInstall, shell: Shell): InstallStep {
+  const publicFiles = request.files.filter((name) => !isPrivateFile(name))
+  const title =
+    publicFiles.length === 1
+      ? t`Save the file in your repository, and commit it`
+      : t`Save the files in your repository, and commit them`
+  const messageOptions = describeCommit(request).map((paragraph) => ['--message', paragraph] as const)
+  const commands = [
+    formatCommandText('git add', ...publicFiles),
+    formatCommandText('git commit', ...messageOptions),
+    formatCommandText('git push'),
+  ]
+  return { ...createInstallStep({ id: 'commit', title }, commands, shell), readsFiles: true }
+}
