@@ -1,19 +1,21 @@
 import { translate } from '../i18n/index.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { fillCommandTemplate } from './command-context.ts'
-import { resolvePlaceholderValues } from './command-placeholders.ts'
+import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import type { DiagnosisInput } from './question.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
 import { describeReleaseTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './symptoms/commands.ts'
 import { assumesHostCluster, adaptCommandToHostless } from './without-host.ts'
 
-// Users who have no error text can pick what they observe from a list, such as "Pod stays Pending". Each
+// Users who have no error text can choose what they observe from a list, such as "Pod stays Pending". Each
 // choice has a command whose output they then paste for the diagnosis.
 
 /** A choice as it is shown, translated and with the names filled in. */
 export interface SymptomChoice {
   readonly id: string
+  /** The title of its group. */
   readonly group: string
   readonly title: string
   /** The command whose output shows the cause; null if the user must paste the error itself. */
@@ -23,61 +25,72 @@ export interface SymptomChoice {
 interface ChoiceDefinition {
   readonly id: string
   readonly title: string
-  /** The template of the command. `$VC` stands for the release name, and `$NS` for its namespace. */
-  readonly check: string | null
-  /** Words with which people describe it, in English and German. */
-  readonly words: readonly string[]
+  /** `$VC` stands for the release name, and `$NS` for its namespace. */
+  readonly commandTemplate: string | null
+  /** Words and phrases with which people describe this observation, in English and German. */
+  readonly keywords: readonly string[]
   /**
-   * The ID of the symptom to report if the output shows no other, because this fault has no message of its
-   * own.
+   * For a fault without an error message of its own: the known symptom to report if the output shows no
+   * other.
    */
-  readonly otherwise?: string
+  readonly fallbackSymptomId?: string
 }
 
-/** Groups in the order of the page, with title and command of each symptom. */
-export const symptomChoices: readonly {
+interface ChoiceGroup {
   readonly title: string
   readonly choices: readonly ChoiceDefinition[]
-}[] = [
+}
+
+const maxSuggestedChoices = 3
+
+/** Matches everything between words: all characters except letters, digits and hyphens. */
+const wordSeparatorPattern = /[^\p{L}\d-]+/gu
+
+/** No output has been pasted yet, so the faulty object is unknown. */
+const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+
+/** The groups are in the order of the page. */
+export const symptomChoices: readonly ChoiceGroup[] = [
   {
     title: 'Control plane',
     choices: [
       {
         id: 'helm',
         title: 'Helm install or upgrade fails',
-        check: null,
-        words: ['helm install', 'helm upgrade', 'upgrade fails', 'installation', 'aktualisieren'],
+        commandTemplate: null,
+        keywords: ['helm install', 'helm upgrade', 'upgrade fails', 'installation', 'aktualisieren'],
       },
       {
         id: 'missing',
         title: 'Pod is missing',
-        check: describeReleaseTemplate,
-        words: ['does not exist', 'no pod', 'not created', 'pod fehlt'],
+        commandTemplate: describeReleaseTemplate,
+        keywords: ['does not exist', 'no pod', 'not created', 'pod fehlt'],
       },
       {
         id: 'pending',
         title: 'Pod stays Pending',
-        check: describeReleaseTemplate,
-        words: ['pending', 'hängt'],
+        commandTemplate: describeReleaseTemplate,
+        keywords: ['pending', 'hängt'],
       },
       {
         id: 'restarts',
         title: 'Pod keeps restarting',
-        check:
+        commandTemplate:
           'kubectl logs --selector=app=vcluster,release=$VC --all-containers --previous --tail=50 --namespace=$NS',
-        words: ['restart', 'crash', 'startet dauernd neu', 'startet immer', 'abgestürzt'],
+        keywords: ['restart', 'crash', 'startet dauernd neu', 'startet immer', 'abgestürzt'],
       },
       {
         id: 'not-ready',
         title: 'Pod never becomes ready',
-        check: 'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
-        words: ['never ready', 'not ready', 'wird nicht bereit'],
+        commandTemplate:
+          'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
+        keywords: ['never ready', 'not ready', 'wird nicht bereit'],
       },
       {
         id: 'image',
         title: 'Image cannot be pulled',
-        check: 'kubectl describe pods --selector=release=$VC --namespace=$NS',
-        words: ['image', 'pull', 'registry'],
+        commandTemplate: 'kubectl describe pods --selector=release=$VC --namespace=$NS',
+        keywords: ['image', 'pull', 'registry'],
       },
     ],
   },
@@ -87,32 +100,32 @@ export const symptomChoices: readonly {
       {
         id: 'connect',
         title: 'kubectl cannot connect',
-        check: 'kubectl get namespaces',
-        words: ['connect', 'cannot reach', 'verbinden', 'verbindung', 'nicht erreichbar'],
+        commandTemplate: 'kubectl get namespaces',
+        keywords: ['connect', 'cannot reach', 'verbinden', 'verbindung', 'nicht erreichbar'],
       },
       {
         id: 'read-only',
         title: 'Nothing can be created or changed',
-        check: 'kubectl logs --selector=release=$VC --tail=20 --namespace=$NS',
-        words: ['nothing can be', 'cannot create', 'read-only', 'nichts mehr anlegen'],
+        commandTemplate: 'kubectl logs --selector=release=$VC --tail=20 --namespace=$NS',
+        keywords: ['nothing can be', 'cannot create', 'read-only', 'nichts mehr anlegen'],
       },
       {
         id: 'slow',
         title: 'Everything is slow',
-        check: buildSyncerLogCommand('--tail=500'),
-        words: ['slow', 'langsam', 'latency', 'takes long'],
+        commandTemplate: buildSyncerLogCommand('--tail=500'),
+        keywords: ['slow', 'langsam', 'latency', 'takes long'],
       },
       {
         id: 'year',
         title: 'Stopped working after a year',
-        check: 'vcluster certs check $VC --namespace=$NS',
-        words: ['a year', 'einem jahr', 'certificate', 'zertifikat', 'abgelaufen', 'expired'],
+        commandTemplate: 'vcluster certs check $VC --namespace=$NS',
+        keywords: ['a year', 'einem jahr', 'certificate', 'zertifikat', 'abgelaufen', 'expired'],
       },
       {
         id: 'empty',
         title: 'Suddenly empty',
-        check: 'kubectl get pods,pvc --namespace=$NS',
-        words: ['empty', 'gone', 'disappeared', 'lost', 'verschwunden', 'leer'],
+        commandTemplate: 'kubectl get pods,pvc --namespace=$NS',
+        keywords: ['empty', 'gone', 'disappeared', 'lost', 'verschwunden', 'leer'],
       },
     ],
   },
@@ -122,28 +135,36 @@ export const symptomChoices: readonly {
       {
         id: 'workload-pending',
         title: 'Pods stay Pending',
-        check: wrapInVclusterConnect('kubectl get events --all-namespaces'),
-        words: ['creating', 'workload', 'pods stay'],
+        commandTemplate: wrapInVclusterConnect('kubectl get events --all-namespaces'),
+        keywords: ['creating', 'workload', 'pods stay'],
       },
       {
         id: 'deployments',
         title: 'Deployments never become ready',
-        check: buildSyncerLogCommand('--tail=200'),
-        words: ['deployment', 'never become ready', 'but running'],
+        commandTemplate: buildSyncerLogCommand('--tail=200'),
+        keywords: ['deployment', 'never become ready', 'but running'],
       },
       {
         id: 'dns',
         title: 'DNS names do not resolve',
-        check: wrapInVclusterConnect(
+        commandTemplate: wrapInVclusterConnect(
           'kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=kube-system',
         ),
-        words: ['dns', 'resolve', 'lookup', 'namen auflösen', 'name resolution', 'names', 'namensauflösung'],
+        keywords: [
+          'dns',
+          'resolve',
+          'lookup',
+          'namen auflösen',
+          'name resolution',
+          'names',
+          'namensauflösung',
+        ],
       },
       {
         id: 'address',
         title: 'Load balancer has no address',
-        check: 'kubectl get service,ingress --namespace=$NS',
-        words: ['load balancer', 'loadbalancer', 'ingress', 'no address', 'external ip'],
+        commandTemplate: 'kubectl get service,ingress --namespace=$NS',
+        keywords: ['load balancer', 'loadbalancer', 'ingress', 'no address', 'external ip'],
       },
     ],
   },
@@ -153,69 +174,102 @@ export const symptomChoices: readonly {
       {
         id: 'namespace',
         title: 'Namespace cannot be deleted',
-        check: wrapInVclusterConnect('kubectl get namespaces --output=yaml'),
-        words: ['namespace cannot', 'terminating', 'namespace löschen'],
+        commandTemplate: wrapInVclusterConnect('kubectl get namespaces --output=yaml'),
+        keywords: ['namespace cannot', 'terminating', 'namespace löschen'],
       },
       {
         id: 'nodes',
         title: 'Old nodes are still listed',
-        check: wrapInVclusterConnect('kubectl get nodes'),
-        words: ['old nodes', 'nodes stay', 'alte knoten'],
-        otherwise: 'old-nodes',
+        commandTemplate: wrapInVclusterConnect('kubectl get nodes'),
+        keywords: ['old nodes', 'nodes stay', 'alte knoten'],
+        fallbackSymptomId: 'old-nodes',
       },
     ],
   },
 ]
 
-/** Lists the choices. Their commands use the names from the user's file or from an earlier text. */
+/**
+ * Lists the choices. Their commands use the names of the release, as far as they are known. `deploymentMode`
+ * is null on a host cluster.
+ */
 export function listSymptomChoices(
   { name, namespace }: NonNullable<DiagnosisInput['release']> = {},
   deploymentMode: DeploymentMode | null = null,
 ): readonly SymptomChoice[] {
-  const names = resolvePlaceholderValues({
-    subject: { kind: '', role: 'unknown', isInsideVirtualCluster: false },
-    cluster: name === undefined ? null : { name, namespace },
-    namespace,
-  })
-  const formatCheck = (check: string): string => {
-    // Without a host cluster, a check that needs one is replaced by the pseudo-command `log`, which reads the
-    // log.
-    const template = deploymentMode ? (adaptCommandToHostless(check, deploymentMode) ?? 'log') : check
-    return deploymentMode && template === 'log'
-      ? formatHostlessLogCommand(deploymentMode, names.VC)
-      : fillCommandTemplate(template, names).text
-  }
+  const cluster = name === undefined ? null : { name, namespace }
+  const names = resolvePlaceholderValues({ subject: unknownObject, cluster, namespace })
   return symptomChoices.flatMap((group) =>
     group.choices
-      .filter(({ title }) => !deploymentMode || !assumesHostCluster(title))
-      .map(({ id, title, check }) => ({
+      .filter((choice) => isPossibleInMode(choice, deploymentMode))
+      .map(({ id, title, commandTemplate }) => ({
         id,
         group: translate(group.title),
         title: translate(title),
-        command: check === null ? null : formatCheck(check),
+        command: commandTemplate === null ? null : formatCommand(commandTemplate, names, deploymentMode),
       })),
   )
 }
 
-/** Finds up to 3 choices that a text describes in a person's own words, the best match first. */
+/**
+ * Finds the choices that fit a description in a person's own words, the best match first. For example, "my
+ * pod is pending" finds "Pod stays Pending".
+ */
 export function findDescribedSymptoms(
-  text: string,
+  description: string,
   release: DiagnosisInput['release'],
   deploymentMode: DeploymentMode | null,
 ): readonly SymptomChoice[] {
-  // Keeps only letters, digits and hyphens. Each word then follows a space, so ` crash` matches the start of
-  // a word.
-  const normalised = ` ${text.toLowerCase().replaceAll(/[^\p{L}\d-]+/gu, ' ')}`
-  const choices = listSymptomChoices(release, deploymentMode)
-  return symptomChoices
-    .flatMap((group) => group.choices)
-    .map(({ id, words }) => ({ id, count: words.filter((word) => normalised.includes(` ${word}`)).length }))
-    .filter(({ count }) => count > 0)
-    .toSorted((a, b) => b.count - a.count)
-    .slice(0, 3)
-    .flatMap(({ id }) => choices.find((choice) => choice.id === id) ?? [])
+  const possibleChoices = listSymptomChoices(release, deploymentMode)
+  return rankChoiceIds(description)
+    .slice(0, maxSuggestedChoices)
+    .map((id) => possibleChoices.find((choice) => choice.id === id))
+    .filter((choice) => choice !== undefined)
 }
 
-/** Returns the ID of the symptom to report for a choice whose output shows no other. */
-export const findFallbackSymptom = (choice: string): string | undefined =>
-  symptomChoices.flatMap((group) => group.choices).find(({ id }) => id === choice)?.otherwise
+/** Returns the ID of the symptom to report if the output for a choice shows no other. */
+export function findFallbackSymptom(choiceId: string): string | undefined {
+  return listChoiceDefinitions().find(({ id }) => id === choiceId)?.fallbackSymptomId
+}
+
+function listChoiceDefinitions(): readonly ChoiceDefinition[] {
+  return symptomChoices.flatMap((group) => group.choices)
+}
+
+/**
+ * Without a host cluster, there is no Helm release and no pod of the control plane. The English title tells
+ * whether a choice is about such a thing.
+ */
+function isPossibleInMode({ title }: ChoiceDefinition, deploymentMode: DeploymentMode | null): boolean {
+  const hasHostCluster = deploymentMode === null
+  return hasHostCluster || !assumesHostCluster(title)
+}
+
+/**
+ * Fills the names into a template. If the command needs a host cluster and there is none, the result shows
+ * the log of the control plane instead.
+ */
+function formatCommand(
+  template: string,
+  names: PlaceholderValues,
+  deploymentMode: DeploymentMode | null,
+): string {
+  if (deploymentMode === null) return fillCommandTemplate(template, names).text
+  const adaptedTemplate = adaptCommandToHostless(template, { deploymentMode, isAboutWorkloadPod: false })
+  if (adaptedTemplate !== null) return fillCommandTemplate(adaptedTemplate, names).text
+  const releaseName = names.VC
+  return formatHostlessLogCommand(deploymentMode, releaseName)
+}
+
+/**
+ * Returns the IDs of the choices whose keywords occur in a description, the one with the most keywords first.
+ */
+function rankChoiceIds(description: string): readonly string[] {
+  // Every word gets a space before it, so that ` crash` matches "crashes", but not "aircrash".
+  const spacedWords = ` ${description.toLowerCase().replaceAll(wordSeparatorPattern, ' ')}`
+  const isInDescription = (keyword: string): boolean => spacedWords.includes(` ${keyword}`)
+  return listChoiceDefinitions()
+    .map(({ id, keywords }) => ({ id, matchCount: keywords.filter(isInDescription).length }))
+    .filter(({ matchCount }) => matchCount > 0)
+    .toSorted((a, b) => b.matchCount - a.matchCount)
+    .map(({ id }) => id)
+}

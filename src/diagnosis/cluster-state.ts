@@ -5,19 +5,29 @@ import type { OutputWithClusters } from './causes/problems.ts'
 // Summarises which pods, nodes and releases in the pasted output are ready, in lines such as "Control plane
 // of lab: 1 of 1 ready".
 
-/** The objects that one line of the summary counts. */
-interface Group {
+const countedKinds = ['pod', 'node', 'release', 'vcluster'] as const
+type CountedKind = (typeof countedKinds)[number]
+
+/**
+ * The pods of a virtual cluster are grouped by their role in it. Any other pod forms a group of its own, of
+ * the kind `pod`.
+ */
+type GroupKind = CountedKind | 'control-plane' | 'etcd' | 'coredns' | 'workload'
+
+interface GroupIdentity {
   readonly kind: GroupKind
   /** The name of a virtual cluster or of a single pod; empty for other kinds. */
   readonly name: string
-  readonly context: string | undefined
-  readonly ready: Set<string>
-  readonly down: Set<string>
+  readonly kubeContext: string | undefined
 }
 
-type GroupKind = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'pod' | 'node' | 'release' | 'vcluster'
+/** The objects that one line of the summary counts. */
+interface Group extends GroupIdentity {
+  readonly readyNames: Set<string>
+  readonly unreadyNames: Set<string>
+}
 
-const titles: Readonly<Record<GroupKind, (name: string) => string>> = {
+const titleFormattersByKind: Readonly<Record<GroupKind, (name: string) => string>> = {
   'control-plane': (name) => t`Control plane of ${name}`,
   etcd: (name) => t`etcd of ${name}`,
   coredns: (name) => t`CoreDNS of ${name}`,
@@ -28,75 +38,110 @@ const titles: Readonly<Record<GroupKind, (name: string) => string>> = {
   vcluster: () => t`Virtual clusters`,
 }
 
-const summarisedKinds = /^(?:pod|node|release|vcluster)$/
+/** By default, the summary has a line for these kinds only if an object is not ready. */
+const kindsOmittedIfHealthy: readonly GroupKind[] = ['pod', 'release', 'vcluster']
 
-function chooseGroup({ object, role, cluster }: OwnedObject): Pick<Group, 'kind' | 'name'> {
-  if (object.kind !== 'pod') return { kind: object.kind as GroupKind, name: '' }
-  return cluster && role !== 'other' && role !== 'unknown'
-    ? { kind: role, name: cluster.name }
-    : { kind: 'pod', name: object.name }
+const maxListedUnreadyNames = 3
+const maxListedReadyClusterNames = 5
+
+/** Returns one line for each group of objects. */
+export function summariseClusterState(
+  { evidence, knownClusters }: OutputWithClusters,
+  { shouldListAllGroups = false }: { readonly shouldListAllGroups?: boolean } = {},
+): readonly string[] {
+  const groups = groupObjects(listObjectsWithOwners(evidence, knownClusters))
+  const kubeContexts = new Set(groups.map((group) => group.kubeContext))
+  const listedGroups = shouldListAllGroups ? groups : groups.filter(isListedByDefault)
+  return listedGroups.map((group) => {
+    const title = kubeContexts.size > 1 ? formatTitleWithContext(group) : formatTitle(group)
+    return `${title}: ${formatCounts(group)}${formatQuorumRemark(group)}${formatNames(group)}`
+  })
+}
+
+function groupObjects(objects: readonly OwnedObject[]): readonly Group[] {
+  const unreadyNodes = objects.filter(({ object }) => object.kind === 'node' && object.isReady === false)
+  const unreadyNodeNames = new Set(unreadyNodes.map(({ object }) => object.name))
+  const groupsByKey = new Map<string, Group>()
+  for (const objectWithCluster of objects) {
+    const { object } = objectWithCluster
+    const identity = identifyGroup(objectWithCluster)
+    if (identity === null || object.isReady === undefined) continue
+    const key = JSON.stringify([identity.kind, identity.name, identity.kubeContext])
+    const group = groupsByKey.get(key) ?? { ...identity, readyNames: new Set(), unreadyNames: new Set() }
+    groupsByKey.set(key, group)
+    // A pod on a node that is down may still look ready.
+    const isReady = object.isReady && !unreadyNodeNames.has(object.node ?? '')
+    addToGroup(group, { name: object.name, isReady })
+  }
+  return [...groupsByKey.values()]
+}
+
+/** Returns the group of an object; null if the summary does not count its kind. */
+function identifyGroup({ object, role, cluster }: OwnedObject): GroupIdentity | null {
+  const { kubeContext } = object
+  const kind = countedKinds.find((countedKind) => countedKind === object.kind)
+  if (kind === undefined) return null
+  if (kind !== 'pod') return { kind, name: '', kubeContext }
+  // The role is `other` if the pod does not belong to vCluster, and `unknown` if the output does not tell.
+  const hasRoleInCluster = role !== 'other' && role !== 'unknown'
+  if (cluster && hasRoleInCluster) return { kind: role, name: cluster.name, kubeContext }
+  return { kind, name: object.name, kubeContext }
 }
 
 /**
- * Returns one line for each group. Single pods, releases and lists of virtual clusters appear only if
- * something is wrong with them, or with `includesHealthy`.
+ * An object that several pasted outputs show counts once. It counts as not ready if any of the outputs says
+ * so.
  */
-export function summariseClusterState(
-  context: OutputWithClusters,
-  includesHealthy = false,
-): readonly string[] {
-  const objects = listObjectsWithOwners(context.evidence, context.knownClusters).filter(
-    ({ object }) => summarisedKinds.test(object.kind) && object.isReady !== undefined,
-  )
-  const downNodes = new Set(
-    objects.flatMap(({ object }) => (object.kind === 'node' && !object.isReady ? object.name : [])),
-  )
-  const groups = new Map<string, Group>()
-  for (const ownedObject of objects) {
-    const { object } = ownedObject
-    const { kind, name } = chooseGroup(ownedObject)
-    const key = JSON.stringify([kind, name, object.kubeContext])
-    const group = groups.get(key) ?? {
-      kind,
-      name,
-      context: object.kubeContext,
-      ready: new Set(),
-      down: new Set(),
-    }
-    groups.set(key, group)
-    // A pod on a node that is down may still look ready.
-    const isReady = object.isReady === true && !downNodes.has(object.node ?? '')
-    // A pod that several outputs show counts once.
-    if (!isReady) group.down.add(object.name)
-    if (group.down.has(object.name)) group.ready.delete(object.name)
-    else group.ready.add(object.name)
+function addToGroup(
+  group: Group,
+  { name, isReady }: { readonly name: string; readonly isReady: boolean },
+): void {
+  if (!isReady) {
+    group.unreadyNames.add(name)
+    group.readyNames.delete(name)
+  } else if (!group.unreadyNames.has(name)) {
+    group.readyNames.add(name)
   }
-  const hasSeveralContexts =
-    new Set([...groups.values()].map(({ context: kubeContext }) => kubeContext)).size > 1
-  const kindsShownOnlyIfDown: readonly GroupKind[] = ['pod', 'release', 'vcluster']
-  return [...groups.values()]
-    .filter(({ kind, down }) => includesHealthy || down.size > 0 || !kindsShownOnlyIfDown.includes(kind))
-    .map((group) => describeGroup(group, hasSeveralContexts))
 }
 
-function describeGroup(group: Group, hasSeveralContexts: boolean): string {
-  const { kind, name, context: kubeContext, ready, down } = group
-  const title = titles[kind](name)
-  const place = hasSeveralContexts && kubeContext !== undefined ? t`${title} (context ${kubeContext})` : title
-  const total = ready.size + down.size
-  const quorumRemark = kind === 'etcd' && ready.size * 2 <= total ? t`, which is not a majority` : ''
-  return `${place}: ${formatCounts(kind, ready.size, total)}${quorumRemark}${formatNames(group)}`
+function isListedByDefault({ kind, unreadyNames }: Group): boolean {
+  return unreadyNames.size > 0 || !kindsOmittedIfHealthy.includes(kind)
 }
 
-function formatCounts(kind: GroupKind, readyCount: number, total: number): string {
-  if (kind === 'release') return t`${readyCount} of ${total} deployed`
-  if (kind === 'vcluster') return t`${readyCount} of ${total} running`
-  return t`${readyCount} of ${total} ready`
+function formatTitle({ kind, name }: Group): string {
+  return titleFormattersByKind[kind](name)
 }
 
-/** Names up to 3 objects that are not ready. If all are ready, it names them only if they are few. */
-function formatNames({ kind, ready, down }: Group): string {
-  if (down.size > 0) return ` ${t`(not: ${[...down].slice(0, 3).join(', ')})`}`
-  const maxNames = kind === 'release' || kind === 'vcluster' ? 5 : 1
-  return ready.size <= maxNames && kind !== 'pod' ? ` (${[...ready].join(', ')})` : ''
+function formatTitleWithContext(group: Group): string {
+  const title = formatTitle(group)
+  return group.kubeContext === undefined ? title : t`${title} (context ${group.kubeContext})`
+}
+
+function formatCounts({ kind, readyNames, unreadyNames }: Group): string {
+  const readyCount = readyNames.size
+  const totalCount = readyCount + unreadyNames.size
+  if (kind === 'release') return t`${readyCount} of ${totalCount} deployed`
+  if (kind === 'vcluster') return t`${readyCount} of ${totalCount} running`
+  return t`${readyCount} of ${totalCount} ready`
+}
+
+function formatQuorumRemark({ kind, readyNames, unreadyNames }: Group): string {
+  const isMajorityReady = readyNames.size > unreadyNames.size
+  return kind === 'etcd' && !isMajorityReady ? t`, which is not a majority` : ''
+}
+
+/**
+ * Names the first objects that are not ready: " (not: a, b)". If all are ready, it names a single object, or
+ * a short list of releases or virtual clusters: " (a, b)".
+ */
+function formatNames({ kind, readyNames, unreadyNames }: Group): string {
+  if (unreadyNames.size > 0) {
+    const nameList = [...unreadyNames].slice(0, maxListedUnreadyNames).join(', ')
+    return ` ${t`(not: ${nameList})`}`
+  }
+  // The title already has the name of a single pod.
+  if (kind === 'pod') return ''
+  const isListOfClusters = kind === 'release' || kind === 'vcluster'
+  const maxNameCount = isListOfClusters ? maxListedReadyClusterNames : 1
+  return readyNames.size <= maxNameCount ? ` (${[...readyNames].join(', ')})` : ''
 }

@@ -20,22 +20,17 @@ import {
   selectEtcdMember,
 } from '../core/operate/runbook/stores/etcd-access.ts'
 import { keepIfValidWord } from './command-words.ts'
+import { showLogPseudoCommand } from './template-words.ts'
 
 // The symptom tables contain command templates, such as `kubectl logs $POD --namespace=$NS`. This file turns
-// them into real commands for the user's installation.
+// them into real commands for the user's installation. `$POD` is the faulty pod, `$VC` the release name, and
+// `$NS` its namespace.
 
-/** Everything needed to adapt the commands of a diagnosis to the user's installation. */
-export interface CommandContext {
+/** The details of the user's installation that decide how a command is written. */
+export interface DiagnosedInstallation {
   readonly installer: InstallerDetails
-  /**
-   * The installer comes from the user's file or a command-line option, and is not only inferred from the
-   * pasted output.
-   */
-  readonly isInstallerKnown: boolean
   /** Set if there is no host cluster, and so no installer either. */
   readonly deploymentMode?: DeploymentMode | null
-  /** The names of the values files. */
-  readonly files: readonly [string, ...string[]]
   readonly names: PlaceholderValues
   /** etcd runs within the pods of the control plane, which have no etcdctl. */
   readonly isEmbedded: boolean
@@ -44,137 +39,160 @@ export interface CommandContext {
    * the virtual cluster.
    */
   readonly context?: string | undefined
+}
+
+/** The installation, and what else is needed to write the repair steps of a cause. */
+export interface CommandContext extends DiagnosedInstallation {
+  /**
+   * The installer comes from the user's file or a command-line option, and is not only inferred from the
+   * pasted output.
+   */
+  readonly isInstallerKnown: boolean
+  readonly files: readonly [string, ...string[]]
   /**
    * The pasted output proves both the cause and the affected cluster, so steps may include commands that
-   * change something.
+   * change the cluster.
    */
   readonly mayChange: boolean
   /** Returns a section of this cluster's runbook; empty if its values are unknown. */
-  readonly sectionOf: (id: 'back-up' | 'restore') => readonly RunbookBlock[]
+  readonly sectionOf: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
 }
 
-/** Splits a text as a shell does: at spaces, except within single quotes. */
-const splitShellWords = (text: string): readonly string[] =>
-  (text.match(/(?:'[^']*'|[^\s'])+/g) ?? []).map((word) => word.replaceAll("'", ''))
+/** Replaces the placeholders in one word of a template. */
+type WordFiller = (word: string) => string
 
-/** Parses `--name` or `--name=value` as an option, and any other word as an argument. */
-function parseWord(word: string, fillIn: (word: string) => string): string | ShellOption {
-  const [, name, value] = /^(--?[\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-  if (name === undefined) return fillIn(word)
-  return value === undefined ? [name] : [name, fillIn(value)]
-}
-
-/** The option of each tool for the kubectl context. */
-const contextOptionByProgram: Readonly<Record<string, string>> = {
+const kubeContextOptionsByProgram: Readonly<Record<string, string>> = {
   kubectl: '--context',
   helm: '--kube-context',
   vcluster: '--context',
 }
 
-/**
- * Parses a command template from the symptom tables. `fillIn` replaces variables such as `$NS` in each word
- * after splitting, so a name can never become several words.
- */
-function parseCommand(
-  text: string,
-  fillIn: (word: string) => string,
-  ...options: readonly ShellOption[]
-): PrintedCommand {
-  const [program = '', ...words] = splitShellWords(text)
-  // The words after `--` are a command that runs elsewhere, such as in a pod.
-  const separatorIndex = words.includes('--') ? words.indexOf('--') : words.length
-  const outerParts = words.slice(0, separatorIndex).map((word) => parseWord(word, fillIn))
-  const innerParts = words.slice(separatorIndex + 1).map((word) => parseWord(word, fillIn))
-  return buildShellCommand(
-    program,
-    ...outerParts,
-    ...options,
-    ...(innerParts.length > 0 ? [commandAfterDoubleDash(...innerParts)] : []),
-  )
+/** These options make etcdctl ask every member. A command for embedded etcd is printed without them. */
+const allMembersOptions = ['--cluster', '--endpoints=$MEMBERS']
+
+/** Matches a command that reads Helm's record of a release, such as `helm history`. */
+const helmRecordCommandPattern = /^helm (?:get|history|list)\b/
+/** Matches one word of a shell command. Spaces within single quotes do not end it. */
+const shellWordPattern = /(?:'[^']*'|[^\s'])+/g
+/** Matches `-a`, `--name` and `--name=value`. */
+const optionPattern = /^(?<name>--?[\w-]+)(?:=(?<value>.*))?$/s
+
+/** Turns any command template into a command that works with this installer and this kind of etcd. */
+export function adaptCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
+  if (template === showLogPseudoCommand) return buildLogCommand(installation)
+  if (template.startsWith('etcdctl ')) return buildEtcdctlCommand(template, installation)
+  if (template.startsWith('helm ')) return buildHelmCommand(template, installation)
+  return fillCommandTemplate(template, installation.names, installation.context)
 }
 
-/**
- * Returns what a command template can change at most, such as nothing or the cluster. `log` is a
- * pseudo-command that only reads the log.
- */
-export function classifyCommandTemplate(text: string): Change {
-  return text === 'log'
-    ? 'nothing'
-    : (parseCommand(text, (word) => word).programCalls[0]?.changeScope ?? 'cluster')
-}
-
-const sanitizeContext = (context: string): string => keepIfValidWord('context', context) ?? 'CONTEXT'
-
-/**
- * Fills `names` into a command template from the symptom tables, adds the kubectl context, and quotes the
- * result for a shell.
- */
+/** Fills the names into a template, adds the kubectl context, and quotes the result for a shell. */
 export function fillCommandTemplate(
-  text: string,
+  template: string,
   names: PlaceholderValues,
-  context?: string,
+  kubeContext?: string,
 ): PrintedCommand {
-  const option = contextOptionByProgram[splitShellWords(text)[0] ?? '']
-  const options: readonly ShellOption[] =
-    option !== undefined && context !== undefined ? [[option, sanitizeContext(context)]] : []
-  return parseCommand(
-    generalizeCommandTemplate(text, names),
-    (word) => fillNamePlaceholders(word, names),
-    ...options,
-  )
+  const [program = ''] = splitShellWords(template)
+  const contextOptionName = kubeContextOptionsByProgram[program]
+  const extraOptions: ShellOption[] = []
+  if (contextOptionName !== undefined && kubeContext !== undefined) {
+    extraOptions.push([contextOptionName, sanitizeKubeContext(kubeContext)])
+  }
+  const templateWithSelectors = generalizeCommandTemplate(template, names)
+  return parseTemplate(templateWithSelectors, (word) => fillNamePlaceholders(word, names), extraOptions)
 }
 
-type EtcdContext = Pick<CommandContext, 'names' | 'isEmbedded' | 'context'>
-
-export const getDiagnosedEtcdAccess = ({ names, isEmbedded, context }: EtcdContext): EtcdAccess =>
-  getDefaultEtcdAccess(
-    {
-      config: { release: { name: names.VC, namespace: names.NS } },
-      context: context && sanitizeContext(context),
-    },
-    isEmbedded,
-  )
-
-/**
- * Runs an etcdctl command in a healthy member's pod, because the members' addresses can be reached only
- * inside the host cluster.
- */
-function adaptEtcdctlCommand(text: string, etcdContext: EtcdContext): PrintedCommand {
-  const { names, isEmbedded } = etcdContext
-  const [, verb = '', ...parts] = splitShellWords(text).filter(
-    (word) => !isEmbedded || !['--cluster', '--endpoints=$MEMBERS'].includes(word),
-  )
-  const { healthy } = names.etcdPods
-  return etcdctl(
-    selectEtcdMember(getDiagnosedEtcdAccess(etcdContext), healthy),
-    verb,
-    ...parts.map((word) => parseWord(word, (value) => fillNamePlaceholders(value, names))),
-  )
+/** Returns the most that a command template can change: nothing, the user's machine, or a cluster. */
+export function classifyCommandTemplate(template: string): Change {
+  if (template === showLogPseudoCommand) return 'nothing'
+  const commandWithPlaceholders = parseTemplate(template, (word) => word, [])
+  const [firstCall] = commandWithPlaceholders.programCalls
+  return firstCall?.changeScope ?? 'cluster'
 }
 
 /**
- * Adapts a command template from the symptom tables to this installation. Argo CD stores no Helm release, so
- * `helm get`, `history` and `list` are replaced by reading the Application.
+ * Returns what commands need to reach the etcd of the installation, assuming the chart's default settings.
  */
-export function adaptCommand(
-  text: string,
-  commandContext: EtcdContext & Pick<CommandContext, 'installer' | 'deploymentMode'>,
+export function getDiagnosedEtcdAccess(installation: DiagnosedInstallation): EtcdAccess {
+  const release = { name: installation.names.VC, namespace: installation.names.NS }
+  const kubeContext = installation.context && sanitizeKubeContext(installation.context)
+  return getDefaultEtcdAccess({ config: { release }, context: kubeContext }, installation.isEmbedded)
+}
+
+function buildLogCommand({ deploymentMode, names }: DiagnosedInstallation): PrintedCommand {
+  const releaseName = names.VC
+  const commandText = formatHostlessLogCommand(deploymentMode ?? 'standalone', releaseName)
+  return wrapRawShellText(commandText, { changeScope: 'nothing' })
+}
+
+/**
+ * Builds a command that runs etcdctl in a healthy member's pod, because the members' addresses can be reached
+ * only inside the host cluster.
+ */
+function buildEtcdctlCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
+  const { names } = installation
+  const omittedWords = installation.isEmbedded ? allMembersOptions : []
+  const wordsAfterProgram = splitShellWords(template).slice(1)
+  const [verb = '', ...words] = wordsAfterProgram.filter((word) => !omittedWords.includes(word))
+  const fillWord: WordFiller = (word) => fillNamePlaceholders(word, names)
+  const healthyPodName = names.etcdPods.healthy
+  const memberAccess = selectEtcdMember(getDiagnosedEtcdAccess(installation), healthyPodName)
+  return etcdctl(memberAccess, verb, ...words.map((word) => parseWord(word, fillWord)))
+}
+
+/**
+ * Builds a Helm command for the namespace in which Helm keeps its record of the release. Argo CD stores no
+ * such record, so its Application is read instead.
+ */
+function buildHelmCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
+  const { installer, names } = installation
+  const recordNamespace = findHelmRecordNamespace(installer, { namespace: names.NS })
+  const hasHelmRecord = recordNamespace !== null
+  if (hasHelmRecord)
+    return fillCommandTemplate(template, { ...names, NS: recordNamespace }, installation.context)
+  if (!helmRecordCommandPattern.test(template))
+    return fillCommandTemplate(template, names, installation.context)
+  return buildShellCommand(
+    'kubectl get',
+    `application.argoproj.io/${installer.name}`,
+    ['--output', 'yaml'],
+    ['--namespace', installer.namespace],
+  )
+}
+
+/**
+ * Parses a template into a command. The placeholders are filled in after the template is split, so a name can
+ * never become several words.
+ */
+function parseTemplate(
+  template: string,
+  fillWord: WordFiller,
+  extraOptions: readonly ShellOption[],
 ): PrintedCommand {
-  const { installer, names, context, deploymentMode } = commandContext
-  if (text === 'log')
-    return wrapRawShellText(formatHostlessLogCommand(deploymentMode ?? 'standalone', names.VC), {
-      changeScope: 'nothing',
-    })
-  if (text.startsWith('etcdctl ')) return adaptEtcdctlCommand(text, commandContext)
-  if (!text.startsWith('helm ')) return fillCommandTemplate(text, names, context)
-  // Helm has no record of a chart that is only rendered, so the namespace is then null.
-  const namespace = findHelmRecordNamespace(installer, { namespace: names.NS })
-  if (namespace === null && /^helm (?:get|history|list)\b/.test(text))
-    return buildShellCommand(
-      'kubectl get',
-      `application.argoproj.io/${installer.name}`,
-      ['--output', 'yaml'],
-      ['--namespace', installer.namespace],
-    )
-  return fillCommandTemplate(text, { ...names, NS: namespace ?? names.NS }, context)
+  const [program = '', ...words] = splitShellWords(template)
+  // The words after `--` are an inner command that runs elsewhere, such as in a pod.
+  const separatorIndex = words.includes('--') ? words.indexOf('--') : words.length
+  const outerParts = words.slice(0, separatorIndex).map((word) => parseWord(word, fillWord))
+  const innerParts = words.slice(separatorIndex + 1).map((word) => parseWord(word, fillWord))
+  if (innerParts.length === 0) return buildShellCommand(program, ...outerParts, ...extraOptions)
+  return buildShellCommand(program, ...outerParts, ...extraOptions, commandAfterDoubleDash(...innerParts))
+}
+
+/** Parses `--name` or `--name=value` as an option, and any other word as an argument. */
+function parseWord(word: string, fillWord: WordFiller): string | ShellOption {
+  const { name, value } = optionPattern.exec(word)?.groups ?? {}
+  if (name === undefined) return fillWord(word)
+  return value === undefined ? [name] : [name, fillWord(value)]
+}
+
+/** Splits `a 'b c'` into `a` and `b c`. */
+function splitShellWords(template: string): readonly string[] {
+  const quotedWords = template.match(shellWordPattern) ?? []
+  return quotedWords.map((word) => word.replaceAll("'", ''))
+}
+
+/**
+ * The context comes from pasted text, so a malformed one is replaced with a word that the user must fill in.
+ */
+function sanitizeKubeContext(kubeContext: string): string {
+  return keepIfValidWord('context', kubeContext) ?? 'CONTEXT'
 }

@@ -4,14 +4,14 @@ import { callFaults, commandFaults } from '../core/text/shell/call-faults.fixtur
 import { runCommands } from '../core/text/shell/run-commands.setup.ts'
 import tools from '../core/text/shell/tools.json' with { type: 'json' }
 import { symptomChoices } from './choices.ts'
-import { adaptCommand, classifyCommandTemplate } from './command-context.ts'
+import { adaptCommand, classifyCommandTemplate, type DiagnosedInstallation } from './command-context.ts'
 import { resolvePlaceholderValues } from './command-placeholders.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 
 const causes = symptoms.flatMap(({ causes: own = [] }) => own)
 const checks = [
   ...causes.map(({ checkCommand }) => checkCommand),
-  ...symptomChoices.flatMap((group) => group.choices.flatMap(({ check }) => check ?? [])),
+  ...symptomChoices.flatMap((group) => group.choices.flatMap(({ commandTemplate }) => commandTemplate ?? [])),
 ]
 const repairs = causes.flatMap(({ steps = [] }) => steps.flatMap(({ commands = [] }) => commands))
 const names = resolvePlaceholderValues({
@@ -25,7 +25,7 @@ test.each([
   ['flux', true],
   ['argo-cd', false],
 ] as const)('every command is right for %s', (installer, isEmbedded) => {
-  const commandContext = {
+  const commandContext: DiagnosedInstallation = {
     installer: { tool: installer, name: 'team-a', namespace: 'gitops' },
     names,
     isEmbedded,
@@ -42,7 +42,7 @@ test.each([
 
 test('no command guesses a pod or the kind of the control plane', () => {
   const cluster = { name: 'team-a', namespace: 'tenants' }
-  const commandContext = {
+  const commandContext: DiagnosedInstallation = {
     installer: { tool: 'helm', ...cluster },
     names: resolvePlaceholderValues({
       subject: { kind: '', role: 'unknown', isInsideVirtualCluster: false },
@@ -50,7 +50,7 @@ test('no command guesses a pod or the kind of the control plane', () => {
       namespace: 'tenants',
     }),
     isEmbedded: false,
-  } as const
+  }
   const commands = [...new Set([...checks, ...repairs])]
     .filter((text) => text.startsWith('kubectl ') && !/\$(?:MEMBER|STS|PVC)\b/.test(text))
     .map((text) => adaptCommand(text, commandContext).text)

@@ -7,7 +7,7 @@ import { findClustersInOutput } from './evidence/clusters.ts'
 import { removeOtherClusters } from './evidence/owned-objects.ts'
 import { addRequestedCluster } from './evidence/owner.ts'
 import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
-import type { Diagnosis, SeenSymptom } from './diagnosis.ts'
+import type { Diagnosis, InconclusiveDiagnosis, KnownCauseDiagnosis, SeenSymptom } from './diagnosis.ts'
 import type { DiagnosisReferenceData } from './reference-data.ts'
 import { parsePastedOutput } from './evidence/evidence.ts'
 import { repairOcrErrors } from './evidence/failure-patterns.ts'
@@ -25,180 +25,197 @@ import { findSymptomMatches } from './causes/symptom-matches.ts'
 import { describeUnknownFailure, type UnknownFailure, readFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
 import { isEarlierStage } from './symptoms/stages.ts'
+import { isMerelyResultOfFault } from './notes.ts'
 import { explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
-// The main flow of a diagnosis. It parses the output that a user has pasted, finds known symptoms (error
-// messages or states), ranks them, and explains the most important one. Each symptom has a stage, which
-// orders causes before their consequences.
+// The main flow of a diagnosis: it parses the output that a user has pasted, and explains the most important
+// fault in it. A symptom is an error message or state that we know, and a problem is a symptom of one object.
+// An unknown failure is a line that reports a fault but matches no symptom.
 
 /** A log of this length is read within seconds. */
 const maxCharacters = 20 * 1024 * 1024
 
 /**
- * Finds out what a text proves about a broken cluster. Keeps nothing of it, and leaves secrets out of the
- * answer.
+ * Finds out what a text proves about a broken cluster. It keeps nothing of the text, and leaves secrets out
+ * of the answer.
  */
-export function diagnoseInput(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
-  const diagnosis = diagnoseText(question, facts)
-  return diagnosis.kind === 'cause' || diagnosis.kind === 'unknown'
-    ? { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(question)] }
-    : diagnosis
-}
-
-function diagnoseText(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
-  const { text, values, choice = '' } = question
-  if (text.length > maxCharacters)
+export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisReferenceData): Diagnosis {
+  if (input.text.length > maxCharacters) {
     return {
       kind: 'too-long',
-      message: t`the text is longer than 20 MiB: it has ${text.length} characters. Use only its end.`,
+      message: t`the text is longer than 20 MiB: it has ${input.text.length} characters. Use only its end.`,
     }
-  const context = readContext(question)
-  const run = { input: question, parsedOutput: context, referenceData: facts }
-  // 1. Find the known symptoms, and the last failure that none of them explains.
-  const symptomMatches = findSymptomsWithOcrRepair(context, values)
-  const { fatal: fatalLine, last: lastFailureLine } = findUnexplainedFailures(
-    context.evidence,
-    symptomMatches,
-  )
-  const failure = readFailure(fatalLine ?? lastFailureLine, run)
-  // 2. Turn them into problems (a symptom of one object), the most likely root cause first.
-  const stateProblems = [
-    ...findStateProblems(symptomMatches, context),
-    ...reportMissingControlPlane(failure, context),
-  ]
-  const problems = prependRejectedConfig(
-    findProblems(symptomMatches, stateProblems, context),
-    failure,
-    context,
-  )
-  const [mainProblem] = problems
-  // 3. Choose the answer. An unknown fatal line after the main problem outweighs it, unless that problem is
-  //    of a stage before normal operation.
-  const isOutweighed =
-    mainProblem &&
-    fatalLine !== null &&
-    fatalLine > mainProblem.lastLineIndex &&
-    !isEarlierStage(mainProblem.symptom.precedenceGroup, 'operation')
-  if (mainProblem && !isOutweighed) return describeKnownProblem(mainProblem, problems, run)
-  if (failure) return describeUnknownFailure(failure, describeProblems(problems, context), run)
-  const fallbackSymptom = findFallbackSymptom(choice)
-  return fallbackSymptom === undefined
-    ? diagnoseWithoutFailure(symptomMatches, run)
-    : describeKnownProblem(createProblemAtLine(fallbackSymptom, 0, context), [], run)
-}
-
-function readContext({ text, values, release = {} }: DiagnosisInput): OutputWithClusters {
-  const wholeEvidence = parsePastedOutput(removePasteMarks(text))
-  const clustersInText = findClustersInOutput(wholeEvidence)
-  const { name, namespace } = release
-  const requestedCluster = name === undefined ? null : { name, namespace }
-  const clusters = requestedCluster
-    ? addRequestedCluster(clustersInText, requestedCluster, wholeEvidence)
-    : clustersInText
-  const evidence = requestedCluster
-    ? removeOtherClusters(wholeEvidence, clusters, requestedCluster)
-    : wholeEvidence
-  return {
-    evidence,
-    clustersNamedInText: clustersInText,
-    knownClusters: clusters,
-    requestedCluster,
-    deploymentMode: findDeploymentMode(values, evidence, clustersInText),
   }
+  const diagnosis = explainMainFault({ input, parsedOutput: parseOutputWithClusters(input), referenceData })
+  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
+  const stateSentences = [...diagnosis.state, ...explainPolicyTimeouts(input)]
+  return { ...diagnosis, state: stateSentences }
 }
 
 /**
- * Reports that the control plane has no pod, unless the text has an unknown message: that may be the reason,
- * so it comes first.
+ * Parses the pasted text. If the user has named a virtual cluster, the objects of all other virtual clusters
+ * are removed.
  */
-function reportMissingControlPlane(
-  failure: UnknownFailure | null,
-  context: OutputWithClusters,
-): readonly ObservedProblem[] {
-  const missingPod = findMissingControlPlane(context)
-  if (!missingPod) return []
-  if (failure === null || failure.line === missingPod.lineIndex) return [missingPod]
-  // A table row of an object shows only a state. An event or a line outside a table is a message.
-  const row = context.evidence.rowObjectsByLine.get(failure.line)
-  const isMessage = row === undefined || row.kind === 'event'
-  return isMessage ? [] : [missingPod]
+function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
+  let evidence = parsePastedOutput(removePasteMarks(input.text))
+  const clustersNamedInText = findClustersInOutput(evidence)
+  let knownClusters = clustersNamedInText
+  const { name, namespace } = input.release ?? {}
+  const requestedCluster = name === undefined ? null : { name, namespace }
+  if (requestedCluster) {
+    knownClusters = addRequestedCluster(clustersNamedInText, requestedCluster, evidence)
+    evidence = removeOtherClusters(evidence, knownClusters, requestedCluster)
+  }
+  const deploymentMode = findDeploymentMode(input.values, evidence, clustersNamedInText)
+  return { evidence, clustersNamedInText, knownClusters, requestedCluster, deploymentMode }
 }
 
 /**
- * Finds the symptoms in a text. If there are none, the text may come from a screenshot, so it tries again
+ * Explains the most important problem, or else the unknown failure, or else what a text without any failure
+ * shows.
+ */
+function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
+  const { input, parsedOutput } = parsedInput
+  const symptomMatches = findSymptomsWithOcrRepair(parsedOutput, input.values)
+  const failureLines = findUnexplainedFailures(parsedOutput.evidence, symptomMatches)
+  const unknownFailure = readFailure(failureLines.last, parsedInput)
+  const problems = rankProblems(symptomMatches, unknownFailure, parsedOutput)
+  const [mainProblem] = problems
+  if (mainProblem && !isOutweighedByFatalLine(mainProblem, failureLines.fatal)) {
+    return diagnoseProblem(mainProblem, problems, parsedInput)
+  }
+  if (unknownFailure) {
+    return describeUnknownFailure(unknownFailure, describeSymptoms(problems, parsedOutput), parsedInput)
+  }
+  return diagnoseSymptomChoice(parsedInput) ?? diagnoseWithoutFailure(symptomMatches, parsedInput)
+}
+
+/**
+ * Finds the symptoms in a text. If all are harmless, the text may come from a screenshot, so it tries again
  * after repairing the characters that OCR confuses.
  */
 function findSymptomsWithOcrRepair(
   { evidence, deploymentMode }: OutputWithClusters,
   values: DiagnosisInput['values'],
 ): readonly SymptomMatch[] {
-  const symptomMatches = findSymptomMatches(evidence, values, deploymentMode)
-  if (symptomMatches.some(({ symptom }) => symptom.precedenceGroup !== 'harmless')) return symptomMatches
-  const lines = evidence.faultCandidateLines.map(repairOcrErrors)
-  const isChanged = lines.some((line, index) => line !== evidence.faultCandidateLines[index])
-  const repairedMatches = isChanged
-    ? findSymptomMatches({ ...evidence, faultCandidateLines: lines }, values, deploymentMode)
-    : []
-  const seenSymptoms = new Set(symptomMatches.map(({ symptom }) => symptom))
-  return [...symptomMatches, ...repairedMatches.filter(({ symptom }) => !seenSymptoms.has(symptom))]
+  const matches = findSymptomMatches(evidence, values, deploymentMode)
+  if (matches.some(({ symptom }) => symptom.precedenceGroup !== 'harmless')) return matches
+  const repairedLines = evidence.faultCandidateLines.map(repairOcrErrors)
+  const isAnyLineRepaired = repairedLines.some((line, index) => line !== evidence.faultCandidateLines[index])
+  if (!isAnyLineRepaired) return matches
+  const repairedEvidence = { ...evidence, faultCandidateLines: repairedLines }
+  const matchesAfterRepair = findSymptomMatches(repairedEvidence, values, deploymentMode)
+  const seenSymptoms = new Set(matches.map(({ symptom }) => symptom))
+  return [...matches, ...matchesAfterRepair.filter(({ symptom }) => !seenSymptoms.has(symptom))]
+}
+
+/** Lists all problems in the pasted text, the most likely root cause first. */
+function rankProblems(
+  symptomMatches: readonly SymptomMatch[],
+  unknownFailure: UnknownFailure | null,
+  parsedOutput: OutputWithClusters,
+): readonly ObservedProblem[] {
+  const stateProblems = [...findStateProblems(symptomMatches, parsedOutput)]
+  const missingPod = findMissingControlPlane(parsedOutput)
+  if (missingPod && !mayExplainMissingPod(unknownFailure, missingPod, parsedOutput))
+    stateProblems.push(missingPod)
+  const problems = findProblems(symptomMatches, stateProblems, parsedOutput)
+  return prependRejectedConfig(problems, unknownFailure, parsedOutput)
 }
 
 /**
- * Puts a rejected configuration first. The control plane checks its settings before it starts, so no later
- * problem can be the cause.
+ * Checks whether an unknown error message may be the reason why the control plane has no pod. That message is
+ * then reported instead.
+ */
+function mayExplainMissingPod(
+  unknownFailure: UnknownFailure | null,
+  missingPod: ObservedProblem,
+  { evidence }: OutputWithClusters,
+): boolean {
+  if (unknownFailure === null || unknownFailure.line === missingPod.lineIndex) return false
+  // The table row of an object shows only a state. An event or a line outside a table is a message.
+  const rowObject = evidence.rowObjectsByLine.get(unknownFailure.line)
+  return rowObject === undefined || rowObject.kind === 'event'
+}
+
+/**
+ * Adds a problem at the front if the control plane has rejected its settings. It checks them before it
+ * starts, so no later problem can be the cause.
  */
 function prependRejectedConfig(
   problems: readonly ObservedProblem[],
-  failure: UnknownFailure | null,
-  context: OutputWithClusters,
+  unknownFailure: UnknownFailure | null,
+  parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  // A problem of a stage before the backing store happens even before that check. `known` is the message in
-  // vCluster's source.
-  const hasEarlierProblem = problems[0] && isEarlierStage(problems[0].symptom.precedenceGroup, 'store')
-  return failure?.known?.from === 'start-check' && !hasEarlierProblem
-    ? [createProblemAtLine('config-refused', failure.line, context), ...problems]
-    : problems
+  if (unknownFailure?.known?.from !== 'start-check') return problems
+  // The problems that rank before those of the backing store happen even before the settings are checked.
+  const [firstProblem] = problems
+  if (firstProblem && isEarlierStage(firstProblem.symptom.precedenceGroup, 'store')) return problems
+  return [createProblemAtLine('config-refused', unknownFailure.line, parsedOutput), ...problems]
 }
 
-function describeKnownProblem(
+/**
+ * An unknown fatal error that follows a problem matters more than the problem, unless the problem keeps the
+ * cluster from reaching normal operation.
+ */
+function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
+  const isFollowedByFatalLine = fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
+  const isBeforeNormalOperation = isEarlierStage(problem.symptom.precedenceGroup, 'operation')
+  return isFollowedByFatalLine && !isBeforeNormalOperation
+}
+
+/**
+ * Some faults have no error message. This reports such a fault if the user chose it from the list of symptoms
+ * before pasting the text.
+ */
+function diagnoseSymptomChoice(parsedInput: ParsedDiagnosisInput): Diagnosis | null {
+  const symptomId = findFallbackSymptom(parsedInput.input.choice ?? '')
+  if (symptomId === undefined) return null
+  const firstLineIndex = 0
+  const problem = createProblemAtLine(symptomId, firstLineIndex, parsedInput.parsedOutput)
+  return diagnoseProblem(problem, [], parsedInput)
+}
+
+/**
+ * Explains the main problem. The result is inconclusive if its cause is not proven, or the problem only
+ * follows from another fault.
+ */
+function diagnoseProblem(
   mainProblem: ObservedProblem,
-  problems: readonly ObservedProblem[],
-  run: ParsedDiagnosisInput,
-): Diagnosis {
-  const { parsedOutput } = run
-  const { finding, next, conflict, isUnproven } = explainProblem(mainProblem, {
-    ...run,
-    parsedOutput: {
-      ...parsedOutput,
-      deploymentMode: mainProblem.symptom.onlyInDeploymentMode ?? parsedOutput.deploymentMode,
-    },
+  allProblems: readonly ObservedProblem[],
+  parsedInput: ParsedDiagnosisInput,
+): KnownCauseDiagnosis | InconclusiveDiagnosis {
+  const { parsedOutput } = parsedInput
+  const deploymentMode = mainProblem.symptom.onlyInDeploymentMode ?? parsedOutput.deploymentMode
+  const explanation = explainProblem(mainProblem, {
+    ...parsedInput,
+    parsedOutput: { ...parsedOutput, deploymentMode },
   })
-  const otherSymptoms = describeProblems(problems, parsedOutput).filter(
-    ({ symptom }) => symptom !== finding.symptom,
+  const { recognizedMessage, otherClusterNote } = explanation
+  const otherSymptoms = describeSymptoms(allProblems, parsedOutput).filter(
+    ({ symptom }) => symptom !== recognizedMessage.symptom,
   )
-  const sharedFields = {
-    state: summariseClusterState(parsedOutput),
-    also: otherSymptoms,
-    otherClusterNote: conflict,
+  const extras = { state: summariseClusterState(parsedOutput), also: otherSymptoms, otherClusterNote }
+  const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
+  if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...extras }
+  return {
+    kind: 'unknown',
+    recognizedMessage,
+    message: null,
+    setting: null,
+    reason: null,
+    next: explanation.nextCommand,
+    choices: [],
+    ...extras,
   }
-  const { precedenceGroup } = mainProblem.symptom
-  return isUnproven || precedenceGroup === 'consequence' || precedenceGroup === 'waiting'
-    ? {
-        kind: 'unknown',
-        recognizedMessage: finding,
-        message: null,
-        setting: null,
-        reason: null,
-        next,
-        choices: [],
-        ...sharedFields,
-      }
-    : { kind: 'cause', recognizedMessage: finding, ...sharedFields }
 }
 
-const describeProblems = (
+function describeSymptoms(
   problems: readonly ObservedProblem[],
   { evidence }: OutputWithClusters,
-): readonly SeenSymptom[] =>
-  problems.map(({ symptom, lineIndex, subject }) => describeSymptom(symptom, lineIndex, evidence, subject))
+): readonly SeenSymptom[] {
+  return problems.map(({ symptom, lineIndex, subject }) =>
+    describeSymptom(symptom, lineIndex, evidence, subject),
+  )
+}

@@ -1,8 +1,9 @@
 import { t } from '../i18n/index.ts'
 import { getAtPath } from '../core/text/values/tree.ts'
+import type { JsonObject } from '../core/text/json.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
 import { summariseClusterState } from './cluster-state.ts'
-import type { HealthyDiagnosis, InconclusiveDiagnosis } from './diagnosis.ts'
+import type { HealthyDiagnosis, InconclusiveDiagnosis, SeenSymptom } from './diagnosis.ts'
 import { mayBeInNamespace } from './evidence/clusters.ts'
 import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-objects.ts'
 import { type ObjectOfLine, findObjectOfLine } from './evidence/subject.ts'
@@ -12,134 +13,164 @@ import { buildInconclusiveDiagnosis } from './unknown-failure.ts'
 import { replicaCountPaths } from './adapt-setting.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
-/**
- * Diagnoses pasted output that shows no failure. The result is "healthy" only if a control plane is ready and
- * nothing else is down. Otherwise, it is inconclusive.
- */
-export function diagnoseWithoutFailure(
-  symptomMatches: readonly SymptomMatch[],
-  run: ParsedDiagnosisInput,
-): HealthyDiagnosis | InconclusiveDiagnosis {
-  const { parsedOutput } = run
-  const { evidence, knownClusters } = parsedOutput
-  const harmless = symptomMatches.map(({ symptom, lastLineIndex: lastLine }) =>
-    describeSymptom(symptom, lastLine, evidence, {
-      kind: '',
-      role: 'unknown',
-      isInsideVirtualCluster: false,
-    }),
-  )
-  const objects = listObjectsWithOwners(evidence, knownClusters).filter((ownedObject) =>
-    isRequestedCluster(ownedObject.cluster, parsedOutput),
-  )
-  const includesHealthy = true
-  const state = summariseClusterState(parsedOutput, includesHealthy)
-  const proofs = [
-    ...describeReadyControlPlanes(objects, parsedOutput),
-    ...findStartInLog(symptomMatches, parsedOutput),
-  ]
-  if (proofs.length > 0 && isComplete(objects, run))
-    return {
-      kind: 'healthy',
-      proofSentences: [...new Set([...proofs, ...state])],
-      harmlessSymptoms: harmless,
-    }
-  const inconclusive = { ...buildInconclusiveDiagnosis(run), also: harmless }
-  // All objects are releases whose earlier revision failed, and whose last one is deployed.
-  if (
-    evidence.objects.length > 0 &&
-    evidence.objects.every((object) => object.hasFailedRevision && object.isReady)
-  )
-    return {
-      ...inconclusive,
-      state,
-      isResolved: true,
-      reason: t`The failure is over: a later revision is deployed. This text does not show whether the pods are ready.`,
-    }
-  return evidence.objects.length > 0 || harmless.length > 0
-    ? {
-        ...inconclusive,
-        state,
-        reason: t`This text shows no failure. Only a control plane whose pods are all ready proves health.`,
-      }
-    : inconclusive
-}
-
-const isRequestedCluster = (
-  cluster: ObjectOfLine['cluster'],
-  { requestedCluster }: OutputWithClusters,
-): boolean =>
-  !requestedCluster ||
-  (cluster?.name === requestedCluster.name && mayBeInNamespace(requestedCluster, cluster.namespace))
-
-/** A pod that has completed is not broken, but serves nothing. */
-const isRunningPod = ({ object: { kind, isReady, status } }: OwnedObject): boolean =>
-  kind === 'pod' && isReady === true && !/^(?:Completed|Succeeded)$/.test(status ?? '')
-
-function describeReadyControlPlanes(
-  objects: readonly OwnedObject[],
-  context: OutputWithClusters,
-): readonly string[] {
-  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
-  const isAnyRunning = controlPlanes.some(
-    (controlPlane) =>
-      isRunningPod(controlPlane) || (controlPlane.object.kind === 'vcluster' && controlPlane.object.isReady),
-  )
-  const includesHealthy = true
-  if (isAnyRunning) return summariseClusterState(context, includesHealthy)
-  // Without pods in the text, the ready replicas of a StatefulSet or Deployment are the proof.
-  return controlPlanes.flatMap(({ object: { isReady, replicas }, cluster }) =>
-    cluster && isReady === true && replicas && replicas.ready > 0
-      ? `${t`Control plane of ${cluster.name}`}: ${t`${replicas.ready} of ${replicas.desired} ready`}`
-      : [],
-  )
-}
+// Diagnoses pasted output that shows no failure. It decides whether the output proves that the virtual
+// cluster is healthy, or proves nothing.
 
 /**
  * Matches the last line of a control plane's start, and the message of the vCluster CLI once it has
  * connected.
  */
-const startedPattern = /Successfully started vCluster controllers|\bdone\b.{0,20}vCluster is up and running/
+const startFinishedPattern =
+  /Successfully started vCluster controllers|\bdone\b.{0,20}vCluster is up and running/
+/** The control plane logs this first whenever it starts. */
+const startBeginningText = '\tvCluster version\t'
+const finishedPodStatusPattern = /^(?:Completed|Succeeded)$/
+
+/** A harmless message is described without the object that it is about. */
+const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /**
- * Returns a sentence if the log shows a successful start. A start does not count if the log goes on with
- * another start, or waits again.
+ * The result is "healthy" only if a control plane is ready and nothing else is down. Otherwise, it is
+ * inconclusive.
  */
-function findStartInLog(
+export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
-  context: OutputWithClusters,
-): readonly string[] {
-  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = context
-  const line = evidence.faultCandidateLines.findLastIndex((text) => startedPattern.test(text))
-  if (line < 0) return []
-  // A symptom with `after` is a message about waiting. "vCluster version" is the first line of a start.
-  const isOutdated =
-    symptomMatches.some(({ symptom, lastLineIndex: lastLine }) => symptom.escalation && lastLine > line) ||
-    evidence.faultCandidateLines.findLastIndex((text) => text.includes('\tvCluster version\t')) > line
-  const { cluster } = findObjectOfLine(line, evidence, knownClusters)
-  const isRightCluster = cluster
-    ? isRequestedCluster(cluster, context)
-    : !requestedCluster || clustersNamedInText.size === 0 || clustersNamedInText.has(requestedCluster.name)
-  return isRightCluster && !isOutdated
-    ? [t`The control plane has started, and no line reports a failure.`]
-    : []
+  parsedInput: ParsedDiagnosisInput,
+): HealthyDiagnosis | InconclusiveDiagnosis {
+  const { input, parsedOutput } = parsedInput
+  const { evidence, knownClusters } = parsedOutput
+  const harmlessSymptoms = symptomMatches.map(({ symptom, lastLineIndex }) =>
+    describeSymptom(symptom, lastLineIndex, evidence, unknownObject),
+  )
+  const objects = listObjectsWithOwners(evidence, knownClusters).filter(({ cluster }) =>
+    fitsRequestedCluster(cluster, parsedOutput),
+  )
+  const stateSentences = summariseClusterState(parsedOutput, { shouldListAllGroups: true })
+  const proofSentences = [...describeReadyControlPlanes(objects, stateSentences)]
+  if (hasSuccessfulStartInLog(symptomMatches, parsedOutput)) {
+    proofSentences.push(t`The control plane has started, and no line reports a failure.`)
+  }
+  if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
+    const uniqueSentences = new Set([...proofSentences, ...stateSentences])
+    return { kind: 'healthy', proofSentences: [...uniqueSentences], harmlessSymptoms }
+  }
+  return explainMissingProof(parsedInput, stateSentences, harmlessSymptoms)
 }
 
-const isDown = ({ object: { kind, isReady, replicas }, role }: OwnedObject): boolean =>
-  isReady === false || (role === 'etcd' && kind === 'statefulset' && replicas?.desired === 0)
+/** Says why the output does not prove health. */
+function explainMissingProof(
+  parsedInput: ParsedDiagnosisInput,
+  stateSentences: readonly string[],
+  harmlessSymptoms: readonly SeenSymptom[],
+): InconclusiveDiagnosis {
+  const { objects } = parsedInput.parsedOutput.evidence
+  const diagnosis = { ...buildInconclusiveDiagnosis(parsedInput), also: harmlessSymptoms }
+  if (objects.length === 0 && harmlessSymptoms.length === 0) return diagnosis
+  // Only Helm releases have revisions.
+  const hasOnlyRecoveredReleases =
+    objects.length > 0 && objects.every((object) => object.hasFailedRevision && object.isReady)
+  if (hasOnlyRecoveredReleases) {
+    return {
+      ...diagnosis,
+      state: stateSentences,
+      isResolved: true,
+      reason: t`The failure is over: a later revision is deployed. This text does not show whether the pods are ready.`,
+    }
+  }
+  return {
+    ...diagnosis,
+    state: stateSentences,
+    reason: t`This text shows no failure. Only a control plane whose pods are all ready proves health.`,
+  }
+}
 
 /**
- * Checks that nothing is stopped or not ready, and that a list of pods has as many replicas as the values ask
- * for.
+ * Checks whether a cluster is the one that the user has named. If the user has named none, every cluster
+ * fits.
  */
-function isComplete(objects: readonly OwnedObject[], { input: { values } }: ParsedDiagnosisInput): boolean {
-  const lacksPods = Object.entries(replicaCountPaths).some(([role, path]) => {
-    const objectsOfRole = objects.filter((ownedObject) => ownedObject.role === role)
-    const pods = new Set(objectsOfRole.filter(isRunningPod).map(({ object }) => object.name))
-    const desiredReplicas = values && getAtPath(values, path)
-    // The desired replicas of a StatefulSet or Deployment are more current than the file.
-    const isCounted = objectsOfRole.some(({ object }) => object.replicas)
-    return !isCounted && typeof desiredReplicas === 'number' && pods.size > 0 && pods.size < desiredReplicas
-  })
-  return !lacksPods && !objects.some(isDown)
+function fitsRequestedCluster(
+  cluster: ObjectOfLine['cluster'],
+  { requestedCluster }: OutputWithClusters,
+): boolean {
+  if (!requestedCluster) return true
+  return cluster?.name === requestedCluster.name && mayBeInNamespace(requestedCluster, cluster.namespace)
+}
+
+/** Returns the sentences that show a ready control plane; empty if there is none. */
+function describeReadyControlPlanes(
+  objects: readonly OwnedObject[],
+  stateSentences: readonly string[],
+): readonly string[] {
+  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
+  // The state sentences count pods and the rows of `vcluster list`, but no StatefulSets or Deployments.
+  if (controlPlanes.some(isRunningPod) || controlPlanes.some(isRunningVirtualCluster)) return stateSentences
+  return controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
+}
+
+/** Describes a ready StatefulSet or Deployment of a control plane; null for any other object. */
+function describeReadyReplicas({ object, cluster }: OwnedObject): string | null {
+  const { isReady, replicas } = object
+  if (!cluster || !isReady || !replicas) return null
+  const title = t`Control plane of ${cluster.name}`
+  return replicas.ready > 0 ? `${title}: ${t`${replicas.ready} of ${replicas.desired} ready`}` : null
+}
+
+/** A pod that has completed is not broken, but serves nothing. */
+function isRunningPod({ object: { kind, isReady, status } }: OwnedObject): boolean {
+  return kind === 'pod' && isReady === true && !finishedPodStatusPattern.test(status ?? '')
+}
+
+function isRunningVirtualCluster({ object }: OwnedObject): boolean {
+  return object.kind === 'vcluster' && object.isReady === true
+}
+
+/** A start does not count if the log goes on with another start, or waits for something again. */
+function hasSuccessfulStartInLog(
+  symptomMatches: readonly SymptomMatch[],
+  parsedOutput: OutputWithClusters,
+): boolean {
+  const lines = parsedOutput.evidence.faultCandidateLines
+  const successLineIndex = lines.findLastIndex((line) => startFinishedPattern.test(line))
+  if (successLineIndex < 0) return false
+  // A symptom that escalates after some time is a message about waiting.
+  const waitingMatches = symptomMatches.filter(({ symptom }) => symptom.escalation)
+  const isWaitingAgain = waitingMatches.some(({ lastLineIndex }) => lastLineIndex > successLineIndex)
+  const isStartingAgain = lines.findLastIndex((line) => line.includes(startBeginningText)) > successLineIndex
+  if (isWaitingAgain || isStartingAgain) return false
+  return mayLineBeOfRequestedCluster(successLineIndex, parsedOutput)
+}
+
+function mayLineBeOfRequestedCluster(lineIndex: number, parsedOutput: OutputWithClusters): boolean {
+  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = parsedOutput
+  const { cluster } = findObjectOfLine(lineIndex, evidence, knownClusters)
+  if (cluster) return fitsRequestedCluster(cluster, parsedOutput)
+  if (!requestedCluster) return true
+  // The line names no cluster, so it counts unless the rest of the text names only other clusters.
+  return clustersNamedInText.size === 0 || clustersNamedInText.has(requestedCluster.name)
+}
+
+/** Checks that no object is down, and that neither the control plane nor etcd lacks a pod. */
+function isEverythingUp(objects: readonly OwnedObject[], values: JsonObject | null): boolean {
+  if (objects.some(isDown)) return false
+  if (!values) return true
+  for (const [role, replicaCountPath] of Object.entries(replicaCountPaths)) {
+    const objectsOfRole = objects.filter((candidate) => candidate.role === role)
+    const replicaCount = getAtPath(values, replicaCountPath)
+    if (typeof replicaCount === 'number' && hasTooFewPods(objectsOfRole, replicaCount)) return false
+  }
+  return true
+}
+
+function isDown({ object: { kind, isReady, replicas }, role }: OwnedObject): boolean {
+  const isEtcdScaledToZero = role === 'etcd' && kind === 'statefulset' && replicas?.desired === 0
+  return isReady === false || isEtcdScaledToZero
+}
+
+/** Checks whether the output lists running pods of a component, but fewer than the values ask for. */
+function hasTooFewPods(objectsOfRole: readonly OwnedObject[], replicaCountInValues: number): boolean {
+  // If the output shows the StatefulSet or Deployment, its own replica count is more current than the values.
+  const hasReplicaCountInOutput = objectsOfRole.some(({ object }) => object.replicas)
+  if (hasReplicaCountInOutput) return false
+  const runningPodNames = new Set(objectsOfRole.filter(isRunningPod).map(({ object }) => object.name))
+  return runningPodNames.size > 0 && runningPodNames.size < replicaCountInValues
 }

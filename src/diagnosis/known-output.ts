@@ -1,163 +1,246 @@
 import { toSingularKind } from '../core/text/tables/kinds.ts'
 import type { ParsedOutput, OutputSection } from './evidence/evidence.ts'
 import { parsePastedCommand, type PastedCommand } from './evidence/pasted-command.ts'
+import { unknownNameWords } from './template-words.ts'
 
 // A diagnosis must not ask for output that the user has already pasted. This file compares a command that we
-// would suggest with the commands that the user typed, and with the shape of output that has no command above
-// it.
+// would suggest with the commands in the pasted text, and with the shape of output that was pasted without
+// its command. Both kinds of command are parsed into a `PastedCommand`.
 
-/** A word in capitals, such as NAME, stands for any name. */
-const isPlaceholder = (word: string | undefined): boolean => word === undefined || /^[A-Z_]+$/.test(word)
+/** Matches a word in capitals, such as NAME, which a suggested command has in place of an unknown name. */
+const placeholderPattern = /^[A-Z_]+$/
+/** Matches the backslash and line break that continue a long command. */
+const lineContinuationPattern = / \\\n +/g
 
+// These patterns match an option in the text of a command, in its long or short form.
+const selectorOptionPattern = / (?:--selector|-l)[= ]['"]?(?<value>[^\s'"]+)/
+const outputOptionPattern = / (?:--output[= ]|-o[= ]?)['"]?(?<value>[^\s'"]+)/
+const fieldSelectorOptionPattern = / --field-selector[= ](?<value>\S+)/
+const allNamespacesOptionPattern = / (?:-A|--all-namespaces)\b/
+const previousOptionPattern = / (?:-p|--previous)\b/
+/** Matches the options that change what a command such as `helm list` or `kubectl config view` prints. */
+const contentOptionsPattern = / --(?:all|minify|raw)\b/g
+
+/** Matches the value in the label `release=a`, with its equals sign. */
+const labelValuePattern = /=.*/
+/** Matches the name in the argument `pod/a`, with its slash. */
+const nameAfterKindPattern = /\/.*/
 /**
- * Lists the kinds that a command asks for, in the singular, from an argument such as `pods,services` or
- * `pod/a`.
+ * Matches `(NotFound): ingresses.networking.k8s.io "a" not found`. The kind is captured without its API
+ * group.
  */
-const listKinds = ({ verb, args: [first = ''] }: PastedCommand): readonly string[] =>
-  verb === 'logs' ? ['pod'] : first.replace(/\/.*/, '').split(',').map(toSingularKind)
+const notFoundPattern = /\(NotFound\): (?<kind>\w+)[\w.-]* "(?<name>[^"]+)" not found/
 
-const readOption = ({ text }: PastedCommand, option: RegExp): string | undefined => option.exec(text)?.[1]
-const selectorOption = / (?:--selector|-l)[= ]['"]?([^\s'"]+)/
-const outputOption = / (?:--output[= ]|-o[= ]?)['"]?([^\s'"]+)/
-const fieldSelectorOption = / --field-selector[= ](\S+)/
-const allNamespacesOption = / (?:-A|--all-namespaces)\b/
-const previousOption = / (?:-p|--previous)\b/
+const eventTableHeadingPattern = /^(?:NAMESPACE\s+)?LAST SEEN\s/
+const tableHeadingPatternsByHelmVerb: ReadonlyMap<string, RegExp> = new Map([
+  ['history', /^REVISION\s+UPDATED\s+STATUS\s/],
+  ['list', /^NAME\s+NAMESPACE\s+REVISION\s/],
+])
 
-/** Checks whether the typed command selects all objects that the suggested one does. */
-function coversObjects(typed: PastedCommand, suggested: PastedCommand): boolean {
-  const { name } = typed.namedObject
-  if (name !== undefined) return name === suggested.namedObject.name || suggested.namedObject.name === 'POD'
-  const labels = readOption(typed, selectorOption)?.split(',') ?? []
-  const suggestedLabels = readOption(suggested, selectorOption)?.split(',')
-  // NAME is our placeholder for any value, and the selector `release` matches every release.
-  if (suggestedLabels)
-    return labels.every(
-      (label) =>
-        suggestedLabels.some(
-          (suggestedLabel) => suggestedLabel === label || suggestedLabel === label.replace(/=.*/, '=NAME'),
-        ) || label === 'release',
-    )
-  // We suggest one object. `release=a` covers it if its name starts with `a-`.
-  const release = labels.find((label) => label.startsWith('release='))?.slice('release='.length)
-  const isOfRelease = labels.length === 1 && (suggested.namedObject.name?.startsWith(`${release}-`) ?? false)
-  return labels.length === 0 || isOfRelease
-}
-
+const objectReadingVerbs = ['get', 'describe', 'logs']
+const releaseLabelPrefix = 'release='
 /**
- * Checks whether the typed command shows at least as much of each object. `kubectl describe` shows all that a
- * table does.
+ * If a command asks for many kinds, output with this many of them is enough, because a cluster rarely has
+ * objects of all kinds.
  */
-function coversDetail(typed: PastedCommand, suggested: PastedCommand): boolean {
-  const format = readOption(suggested, outputOption)
-  if (suggested.verb === 'logs')
-    return typed.verb === 'logs' && previousOption.test(typed.text) === previousOption.test(suggested.text)
-  if (typed.verb === 'describe') return format === undefined || format === 'wide'
-  const typedFieldSelector = readOption(typed, fieldSelectorOption)
-  return (
-    typed.verb === suggested.verb &&
-    (format === undefined || format === readOption(typed, outputOption)) &&
-    (typedFieldSelector === undefined || typedFieldSelector === readOption(suggested, fieldSelectorOption)) &&
-    (!suggested.text.includes('--show-labels') || typed.text.includes('--show-labels'))
-  )
-}
-
-const isAboutObjects = ({ tool, verb, text }: PastedCommand): boolean =>
-  tool === 'kubectl' && /^(?:get|describe|logs)$/.test(verb) && !text.includes(' --raw')
-
-/** Checks whether the typed command prints everything that the suggested one would. */
-function coversCommand(typed: PastedCommand, suggested: PastedCommand): boolean {
-  if (typed.tool !== suggested.tool || typed.commandAfterDashes !== suggested.commandAfterDashes) return false
-  const isEverywhere = allNamespacesOption.test(typed.text)
-  if (!isEverywhere && allNamespacesOption.test(suggested.text)) return false
-  if (
-    !isEverywhere &&
-    !isPlaceholder(suggested.namespace) &&
-    (typed.namespace ?? suggested.namespace) !== suggested.namespace
-  )
-    return false
-  if (!isAboutObjects(suggested))
-    return (
-      typed.verb === suggested.verb &&
-      suggested.args.every((word, index) => isPlaceholder(word) || word === typed.args[index]) &&
-      (suggested.text.match(/ --(?:all|minify|raw)\b/g) ?? []).every((option) => typed.text.includes(option))
-    )
-  const kinds = listKinds(typed)
-  return (
-    listKinds(suggested).every((kind) => kinds.includes(kind)) &&
-    coversObjects(typed, suggested) &&
-    coversDetail(typed, suggested)
-  )
-}
-
-/** Columns that only the table of this command has. */
-const helmColumns: Readonly<Record<string, RegExp>> = {
-  history: /^REVISION\s+UPDATED\s+STATUS\s/,
-  list: /^NAME\s+NAMESPACE\s+REVISION\s/,
-}
-
-/** Checks whether output that was pasted without its command looks like that of the suggested command. */
-function recognizesUntypedOutput(
-  suggested: PastedCommand,
-  { allLines, objects, findSection }: ParsedOutput,
-): boolean {
-  const isUntyped = (line: number): boolean => findSection(line).command === null
-  const hasLine = (pattern: RegExp | undefined): boolean =>
-    pattern !== undefined && allLines.some((line, index) => pattern.test(line) && isUntyped(index))
-  if (suggested.tool === 'helm')
-    return Object.hasOwn(helmColumns, suggested.verb) && hasLine(helmColumns[suggested.verb])
-  if (!isAboutObjects(suggested) || suggested.verb === 'logs') return false
-  const kinds = listKinds(suggested)
-  const { name } = suggested.namedObject
-  if (kinds[0] === 'event') return hasLine(/^(?:NAMESPACE\s+)?LAST SEEN\s/)
-  const format = readOption(suggested, outputOption)
-  function hasDetail(section: OutputSection, row: object): boolean {
-    const isDescription = section.object !== null
-    if (isDescription) return format === undefined || format === 'wide'
-    if (suggested.verb !== 'get' || section.table === null) return false
-    // A table must have the columns that the options of the command would add.
-    const hasFormat = format === undefined || (format === 'wide' && 'NODE' in row)
-    const hasLabels = !suggested.text.includes('--show-labels') || 'LABELS' in row
-    const hasNamespaces = !allNamespacesOption.test(suggested.text) || 'NAMESPACE' in row
-    return hasFormat && hasLabels && hasNamespaces
-  }
-  const shownKinds = new Set(
-    objects
-      .filter((object) => isUntyped(object.lineIndex) && (isPlaceholder(name) || object.name === name))
-      .filter(({ lineIndex, cellsByColumn }) => hasDetail(findSection(lineIndex), cellsByColumn))
-      .map(({ kind }) => kind),
-  )
-  // If the command asks for many kinds, two are enough, because a cluster rarely has objects of all of them.
-  return kinds.filter((kind) => shownKinds.has(kind)).length >= Math.min(kinds.length, 2)
-}
-
-/** Captures the kind without its API group, and the name: `(NotFound): ingresses.networking.k8s.io "a"`. */
-const notFoundPattern = /\(NotFound\): (\w+)[\w.-]* "([^"]+)" not found/
-
-/** Checks whether the text says that the object of a command does not exist. */
-function isReportedMissing(suggested: PastedCommand, { allLines }: ParsedOutput): boolean {
-  const [suggestedKind] = listKinds(suggested)
-  return allLines.some((line) => {
-    const [, kind, name] = notFoundPattern.exec(line) ?? []
-    return kind !== undefined && name === suggested.namedObject.name && toSingularKind(kind) === suggestedKind
-  })
-}
+const sufficientKindCount = 2
 
 /**
  * Checks whether the pasted text has the output of a command: below that command or one that shows more, or
  * recognisable by its shape.
  */
-export function containsCommandOutput(command: string, evidence: ParsedOutput): boolean {
-  // Joins continued lines and adds a prompt, so that the command is parsed like a typed one.
-  const suggested = parsePastedCommand(`$ ${command.replaceAll(/ \\\n +/g, ' ')}`)
+export function containsCommandOutput(commandText: string, evidence: ParsedOutput): boolean {
+  const suggested = parseSuggestedCommand(commandText.replaceAll(lineContinuationPattern, ' '))
   if (!suggested) return false
-  const typedCommands = new Set(evidence.sections.flatMap((section) => section.command ?? []))
-  // `vcluster connect … -- kubectl get …` prints the output of its inner command. Only the name of an object
-  // tells that output from the output of the host cluster.
-  const innerCommand = parsePastedCommand(`$ ${suggested.commandAfterDashes}`)
-  const printingCommand = innerCommand?.namedObject.name === undefined ? suggested : innerCommand
+  const pastedCommands = new Set(evidence.sections.map((section) => section.command))
+  for (const pasted of pastedCommands) {
+    if (pasted && coversCommand(pasted, suggested)) return true
+  }
+  const commandToRecognise = unwrapInnerCommand(suggested)
   return (
-    [...typedCommands].some((typedCommand) => coversCommand(typedCommand, suggested)) ||
-    isReportedMissing(printingCommand, evidence) ||
-    recognizesUntypedOutput(printingCommand, evidence)
+    isObjectReportedMissing(commandToRecognise, evidence) ||
+    hasOutputWithoutCommand(commandToRecognise, evidence)
   )
+}
+
+/** The prompt makes the parser read the text as a command that the user typed. */
+function parseSuggestedCommand(commandText: string): PastedCommand | null {
+  return parsePastedCommand(`$ ${commandText}`)
+}
+
+/**
+ * Returns `kubectl get pod/a` for `vcluster connect dev -- kubectl get pod/a`. An inner command without the
+ * name of an object is not unwrapped, because its output looks the same for the host cluster.
+ */
+function unwrapInnerCommand(command: PastedCommand): PastedCommand {
+  const innerCommand = parseSuggestedCommand(command.commandAfterDashes)
+  return innerCommand?.namedObject.name === undefined ? command : innerCommand
+}
+
+/** Checks whether the pasted command prints everything that the suggested one would. */
+function coversCommand(pasted: PastedCommand, suggested: PastedCommand): boolean {
+  if (pasted.tool !== suggested.tool || pasted.commandAfterDashes !== suggested.commandAfterDashes)
+    return false
+  if (!coversNamespace(pasted, suggested)) return false
+  if (!isKubectlObjectRead(suggested)) return hasSameArguments(pasted, suggested)
+  const pastedKinds = listKinds(pasted)
+  const hasAllKinds = listKinds(suggested).every((kind) => pastedKinds.includes(kind))
+  return hasAllKinds && coversObjects(pasted, suggested) && coversDetail(pasted, suggested)
+}
+
+function coversNamespace(pasted: PastedCommand, suggested: PastedCommand): boolean {
+  if (allNamespacesOptionPattern.test(pasted.text)) return true
+  if (allNamespacesOptionPattern.test(suggested.text)) return false
+  // If either namespace is unknown, it is taken to be the right one.
+  if (pasted.namespace === undefined || isMissingOrPlaceholder(suggested.namespace)) return true
+  return pasted.namespace === suggested.namespace
+}
+
+function hasSameArguments(pasted: PastedCommand, suggested: PastedCommand): boolean {
+  if (pasted.verb !== suggested.verb) return false
+  const hasAllArguments = suggested.args.every(
+    (word, index) => isMissingOrPlaceholder(word) || word === pasted.args[index],
+  )
+  const contentOptions = suggested.text.match(contentOptionsPattern) ?? []
+  return hasAllArguments && contentOptions.every((option) => pasted.text.includes(option))
+}
+
+/** Checks whether the pasted command selects all objects that the suggested one does. */
+function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean {
+  const pastedName = pasted.namedObject.name
+  const suggestedName = suggested.namedObject.name
+  if (pastedName !== undefined) return pastedName === suggestedName || suggestedName === unknownNameWords.pod
+  const pastedLabels = readOption(pasted, selectorOptionPattern)?.split(',') ?? []
+  const suggestedLabels = readOption(suggested, selectorOptionPattern)?.split(',')
+  if (suggestedLabels) return pastedLabels.every((label) => isImpliedByLabels(label, suggestedLabels))
+  return pastedLabels.length === 0 || selectsReleaseOfObject(pastedLabels, suggestedName)
+}
+
+/**
+ * Checks whether a label of the pasted selector excludes none of the objects that have the suggested labels.
+ */
+function isImpliedByLabels(pastedLabel: string, suggestedLabels: readonly string[]): boolean {
+  // Without a value, this label selects the objects of every release.
+  if (pastedLabel === 'release') return true
+  const labelWithUnknownValue = pastedLabel.replace(labelValuePattern, `=${unknownNameWords.name}`)
+  return suggestedLabels.includes(pastedLabel) || suggestedLabels.includes(labelWithUnknownValue)
+}
+
+/** The selector `release=a` is taken to cover every object whose name starts with `a-`. */
+function selectsReleaseOfObject(labels: readonly string[], objectName: string | undefined): boolean {
+  if (labels.length !== 1 || objectName === undefined) return false
+  const releaseLabel = labels.find((label) => label.startsWith(releaseLabelPrefix))
+  const releaseName = releaseLabel?.slice(releaseLabelPrefix.length)
+  return objectName.startsWith(`${releaseName}-`)
+}
+
+/** Checks whether the pasted command shows at least as much of each object. */
+function coversDetail(pasted: PastedCommand, suggested: PastedCommand): boolean {
+  if (suggested.verb === 'logs') {
+    const isSameContainerRun =
+      previousOptionPattern.test(pasted.text) === previousOptionPattern.test(suggested.text)
+    return pasted.verb === 'logs' && isSameContainerRun
+  }
+  if (pasted.verb === 'describe') return isCoveredByDescribe(suggested)
+  if (pasted.verb !== suggested.verb) return false
+  const suggestedFormat = readOption(suggested, outputOptionPattern)
+  const hasFormat =
+    suggestedFormat === undefined || suggestedFormat === readOption(pasted, outputOptionPattern)
+  const pastedFilter = readOption(pasted, fieldSelectorOptionPattern)
+  const hasAllRows =
+    pastedFilter === undefined || pastedFilter === readOption(suggested, fieldSelectorOptionPattern)
+  const hasLabels = !showsLabels(suggested) || showsLabels(pasted)
+  return hasFormat && hasAllRows && hasLabels
+}
+
+/** `kubectl describe` shows all that a table does, but less than a format such as YAML. */
+function isCoveredByDescribe(command: PastedCommand): boolean {
+  const format = readOption(command, outputOptionPattern)
+  return format === undefined || format === 'wide'
+}
+
+/** Checks whether the pasted text says that the object of a command does not exist. */
+function isObjectReportedMissing(suggested: PastedCommand, { allLines }: ParsedOutput): boolean {
+  const [suggestedKind] = listKinds(suggested)
+  return allLines.some((line) => {
+    const { kind, name } = notFoundPattern.exec(line)?.groups ?? {}
+    return kind !== undefined && name === suggested.namedObject.name && toSingularKind(kind) === suggestedKind
+  })
+}
+
+/** Checks whether output that was pasted without its command looks like that of the suggested command. */
+function hasOutputWithoutCommand(suggested: PastedCommand, evidence: ParsedOutput): boolean {
+  if (suggested.tool === 'helm') {
+    const headingPattern = tableHeadingPatternsByHelmVerb.get(suggested.verb)
+    return headingPattern !== undefined && hasHeadingWithoutCommand(headingPattern, evidence)
+  }
+  if (!isKubectlObjectRead(suggested) || suggested.verb === 'logs') return false
+  const suggestedKinds = listKinds(suggested)
+  if (suggestedKinds[0] === 'event') return hasHeadingWithoutCommand(eventTableHeadingPattern, evidence)
+  const pastedKinds = findKindsWithoutCommand(suggested, evidence)
+  const sharedKinds = suggestedKinds.filter((kind) => pastedKinds.has(kind))
+  return sharedKinds.length >= Math.min(suggestedKinds.length, sufficientKindCount)
+}
+
+function hasHeadingWithoutCommand(headingPattern: RegExp, { allLines, findSection }: ParsedOutput): boolean {
+  return allLines.some(
+    (line, lineIndex) => headingPattern.test(line) && findSection(lineIndex).command === null,
+  )
+}
+
+/**
+ * Returns the kinds of the objects that were pasted without a command, and with all that the suggested
+ * command would show.
+ */
+function findKindsWithoutCommand(
+  suggested: PastedCommand,
+  { objects, findSection }: ParsedOutput,
+): ReadonlySet<string> {
+  const suggestedName = suggested.namedObject.name
+  const kinds = new Set<string>()
+  for (const object of objects) {
+    const section = findSection(object.lineIndex)
+    if (section.command !== null) continue
+    const hasFittingName = isMissingOrPlaceholder(suggestedName) || object.name === suggestedName
+    if (hasFittingName && showsEnoughDetail(section, object.cellsByColumn, suggested)) kinds.add(object.kind)
+  }
+  return kinds
+}
+
+function showsEnoughDetail(section: OutputSection, cellsByColumn: object, suggested: PastedCommand): boolean {
+  const isDescribeOutput = section.object !== null
+  if (isDescribeOutput) return isCoveredByDescribe(suggested)
+  if (suggested.verb !== 'get' || section.table === null) return false
+  // A table must have the columns that the options of the command would add.
+  const format = readOption(suggested, outputOptionPattern)
+  const hasFormat = format === undefined || (format === 'wide' && 'NODE' in cellsByColumn)
+  const hasLabels = !showsLabels(suggested) || 'LABELS' in cellsByColumn
+  const hasNamespaces = !allNamespacesOptionPattern.test(suggested.text) || 'NAMESPACE' in cellsByColumn
+  return hasFormat && hasLabels && hasNamespaces
+}
+
+function isKubectlObjectRead({ tool, verb, text }: PastedCommand): boolean {
+  return tool === 'kubectl' && objectReadingVerbs.includes(verb) && !text.includes(' --raw')
+}
+
+/**
+ * Lists the kinds that a command asks for, in the singular, from an argument such as `pods,services` or
+ * `pod/a`.
+ */
+function listKinds({ verb, args }: PastedCommand): readonly string[] {
+  if (verb === 'logs') return ['pod']
+  const [firstArgument = ''] = args
+  return firstArgument.replace(nameAfterKindPattern, '').split(',').map(toSingularKind)
+}
+
+function readOption(command: PastedCommand, optionPattern: RegExp): string | undefined {
+  return optionPattern.exec(command.text)?.groups?.['value']
+}
+
+function showsLabels(command: PastedCommand): boolean {
+  return command.text.includes('--show-labels')
+}
+
+function isMissingOrPlaceholder(name: string | undefined): boolean {
+  return name === undefined || placeholderPattern.test(name)
 }

@@ -1,56 +1,92 @@
 import { redact } from '../core/cluster/secrets/redact.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
 import { listScalars } from '../core/text/values/leaves.ts'
-import { maskSecrets } from './excerpt.ts'
+import { maskSecrets } from './mask-secrets.ts'
+import { combineAlternatives } from './regexp-parts.ts'
 import type { SettingAtFault } from './setting.ts'
 
-// Links an unknown error message to the user's values: if the message has a host name that a setting has too,
-// that setting is probably involved.
+// Links an unknown error message to the user's values: if the message has a host name or the name of an
+// object, and the value of a setting has it too, that setting is probably involved.
 
-/** Splits a text into words that may be host names, IP addresses or names of objects. */
-const splitWords = (text: string): readonly string[] => text.match(/[a-z\d](?:[\w.-]{0,251}[a-z\d])?/gi) ?? []
-
-/** Many messages and files contain these, whatever has failed. */
-const commonWords =
-  /^(?:kube-system|vcluster|default|localhost|true|false|127\.0\.0\.1|0\.0\.0\.0|cluster\.local|REPLACE-ME|v?\d+(?:\.\d+){0,2})$|k8s\.io$|kubernetes\.io$|loft\.sh$/
+/** One line of the value of a setting. */
+interface ValueLine {
+  readonly path: Path
+  readonly line: string
+}
 
 /**
- * Lists the words of a message that are addresses or names: those with a dot or a hyphen, and those in
- * quotes.
+ * Matches a word that may be a host name, an IP address or the name of an object. Such a name has at most 253
+ * characters.
  */
-const findNames = (message: string): readonly string[] =>
-  splitWords(message).filter(
-    (word) =>
-      word.length > 3 &&
-      !commonWords.test(word) &&
-      (/[.-]/.test(word) || message.includes(`"${word}"`) || message.includes(`"${word}\\"`)),
-  )
+const wordPattern = /[a-z\d](?:[\w.-]{0,251}[a-z\d])?/gi
 
+/** Matches the words that many messages and values contain, whatever has failed. */
+const commonWordPattern = combineAlternatives([
+  /^(?:kube-system|vcluster|default|localhost|true|false|127\.0\.0\.1|0\.0\.0\.0|cluster\.local|REPLACE-ME)$/,
+  /^v?\d+(?:\.\d+){0,2}$/, // a number or a version
+  /k8s\.io$|kubernetes\.io$|loft\.sh$/, // the domains of API groups and labels
+])
+
+const minNameLength = 4
 const maxShownValueLength = 400
 
 /**
- * Finds the setting whose value contains the longest address or name of a message, and returns it with that
- * line of the value. Returns null if there is none. Callers pass the release's name and namespace as
- * `ignoredNames`.
+ * Finds the setting whose value contains the longest name from a message, and returns it with that line of
+ * the value. Callers pass the release's name and namespace as `ignoredNames`.
  */
 export function findMentionedSetting(
   message: string,
   values: JsonObject,
   ignoredNames: readonly (string | undefined)[],
 ): SettingAtFault | null {
-  const names = new Set(findNames(message).filter((name) => !ignoredNames.includes(name)))
+  const names = new Set(listNamesInMessage(message).filter((name) => !ignoredNames.includes(name)))
   if (names.size === 0) return null
-  let longestMatch: { readonly path: Path; readonly line: string; readonly name: string } | undefined
-  for (const [path, value] of listScalars(redact(values).values))
-    for (const line of typeof value === 'string' ? value.split('\n') : [])
-      for (const name of splitWords(line))
-        if (names.has(name) && name.length > (longestMatch?.name.length ?? 0))
-          longestMatch = { path, line, name }
-  return longestMatch
-    ? {
-        path: longestMatch.path,
-        value: maskSecrets(longestMatch.line.trim()).slice(0, maxShownValueLength),
-        versions: null,
+  const valuesWithoutSecrets = redact(values).values
+  const valueLine = findLineWithLongestName(listValueLines(valuesWithoutSecrets), names)
+  if (valueLine === null) return null
+  // A setting that is no secret itself, such as a manifest, can still contain one.
+  const shownValue = maskSecrets(valueLine.line.trim()).slice(0, maxShownValueLength)
+  // The chart versions that have the setting do not matter for a wrong name.
+  return { path: valueLine.path, value: shownValue, versions: null }
+}
+
+/** Lists the words of a message that have a dot or a hyphen, or are in quotes. */
+function listNamesInMessage(message: string): readonly string[] {
+  return splitWords(message).filter((word) => {
+    if (word.length < minNameLength || commonWordPattern.test(word)) return false
+    return word.includes('.') || word.includes('-') || isQuoted(word, message)
+  })
+}
+
+/** A log may have escaped the quotes: `\"name\"`. */
+function isQuoted(word: string, message: string): boolean {
+  return message.includes(`"${word}"`) || message.includes(`"${word}\\"`)
+}
+
+function* listValueLines(values: JsonObject): Generator<ValueLine> {
+  for (const [path, value] of listScalars(values)) {
+    if (typeof value !== 'string') continue
+    for (const line of value.split('\n')) yield { path, line }
+  }
+}
+
+function findLineWithLongestName(
+  valueLines: Iterable<ValueLine>,
+  names: ReadonlySet<string>,
+): ValueLine | null {
+  let bestLine: ValueLine | null = null
+  let longestNameLength = 0
+  for (const valueLine of valueLines) {
+    for (const word of splitWords(valueLine.line)) {
+      if (names.has(word) && word.length > longestNameLength) {
+        bestLine = valueLine
+        longestNameLength = word.length
       }
-    : null
+    }
+  }
+  return bestLine
+}
+
+function splitWords(text: string): readonly string[] {
+  return text.match(wordPattern) ?? []
 }

@@ -1,232 +1,185 @@
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 import { fillCommandTemplate } from './command-context.ts'
-import { vclusterConnectContextPattern } from './evidence/clusters.ts'
-import type { ParsedOutput } from './evidence/evidence.ts'
-import { identifyLogSource } from './evidence/log-sources.ts'
+import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
+import type { ParsedOutput, PastedObject } from './evidence/evidence.ts'
+import { followUpTemplates, listTemplatesForMessage } from './follow-up-commands.ts'
+import {
+  hasKnownNamespace,
+  hasKnownPodName,
+  hasKnownReleaseName,
+  unknownNameWords,
+} from './template-words.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import { describeReleaseTemplate } from './selectors.ts'
-import type { LogSource } from './symptoms/symptom.ts'
 import { isHostlessWorkload } from './without-host.ts'
 import { keepIfValidWord } from './command-words.ts'
 
 // If the pasted text does not prove a cause, the diagnosis asks for the output of one more command. This file
-// chooses that command. `$VC`, `$NS` and `$POD` are placeholders for the release, its namespace and a pod. A
-// log source is the program that wrote a line. An unknown name has the value `NAME`, `NAMESPACE` or `POD`.
-
-const showKubeconfig = 'kubectl config view --minify'
-const listServices = 'kubectl get services,endpointslices --namespace=$NS'
-const showHelmHistory = 'helm history $VC --namespace=$NS'
-const listEvents = 'kubectl get events --namespace=$NS'
-const describePod = 'kubectl describe pod/$POD --namespace=$NS'
-const listAllPods = 'kubectl get pods --all-namespaces'
-const controlPlaneLog = 'kubectl logs $VC-0 --container=syncer --tail=200 --namespace=$NS'
-const platformLog = 'kubectl logs deployment/loft --tail=200 --namespace=vcluster-platform'
-const dnsLog = 'kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=$NS'
-const kubeletLog = 'journalctl --unit=kubelet --lines=100 --no-pager'
-
-/** Programs on the reader's computer, whose kubeconfig matters. */
-const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'helm', 'unknown']
+// chooses that command from templates, and fills in the names. The "subject" is the object that the error is
+// about.
 
 /**
- * If a message matches `seen`, and was written by one of `by` (if that is set), `check` shows more about it.
+ * Matches the status of a pod without a log to read, such as `Pending`, `ContainerCreating` or
+ * `ImagePullBackOff`.
  */
-const commandsByTopic: readonly {
-  readonly seen: RegExp
-  readonly by?: readonly LogSource[]
-  readonly check: string
-}[] = [
-  {
-    seen: /^\s*- at '\/|values don't meet/,
-    by: ['helm'],
-    check: 'vcluster-wizard lint --file=vcluster.yaml',
-  },
-  { seen: /host not found in resolver/, check: dnsLog },
-  { seen: /lookup \S+ on \S+:53: read udp /, check: 'kubectl get pods --all-namespaces --output=wide' },
-  { seen: /failed p(?:re|ost)-(?:install|upgrade)/, check: 'kubectl describe jobs --namespace=$NS' },
-  {
-    seen: /"controllerKind": ?"VCluster"/,
-    check: 'kubectl describe vclusters.infrastructure.cluster.x-k8s.io --all-namespaces',
-  },
-  // The values made an object that the API server rejects.
-  {
-    seen: /(?:UPGRADE|INSTALLATION) FAILED: .{0,300} is invalid|\w "vc-[a-z\d-]+" is invalid/,
-    check: 'helm get values $VC --namespace=$NS',
-  },
-  {
-    seen: /WebIdentity|IdentityToken|AADSTS|\bissuer\b|invalid_grant/i,
-    check: 'kubectl get --raw=/.well-known/openid-configuration',
-  },
-  {
-    seen: /(?<!--)kubeconfig|Unauthorized|must be logged in|credentials|\btoken\b|x509:|\bcontext "|current-context/i,
-    by: clientPrograms,
-    check: showKubeconfig,
-  },
-  {
-    seen: /connect(?:ion)? to the server|(?:localhost|127\.0\.0\.1):\d/,
-    by: clientPrograms,
-    check: showKubeconfig,
-  },
-  { seen: /forbidden: User /, by: clientPrograms, check: 'kubectl auth can-i --list --namespace=$NS' },
-  {
-    seen: /failed to discover server resources|unable to retrieve the complete list of server APIs|resource metrics API/,
-    check: 'kubectl get apiservices',
-  },
-  { seen: /priority admission controller|no PriorityClass with name/, check: 'kubectl get priorityclasses' },
-  // A rejected pod does not exist, so it cannot be described.
-  { seen: /\bpods "[^"]+" is forbidden: (?!User )/, check: listEvents },
-  {
-    seen: /failed calling webhook|admission webhook/,
-    check: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
-  },
-  {
-    seen: /connection refused|no route to host|i\/o timeout|no endpoints available|\b[Ss]ervices? "/,
-    check: listServices,
-  },
-  {
-    seen: /persistentvolumeclaims? "|\bPVC\b|persistentvolume-controller/i,
-    check: 'kubectl describe pvc --namespace=$NS',
-  },
+const statusWithoutLogPattern = /Pending|Creat|Image|Terminating|Unknown/
+/** Matches a status such as `CrashLoopBackOff` or `OOMKilled`. */
+const crashedStatusPattern = /Crash|Error|OOM/
+/** Matches a restart count above 0, such as `3 (2m ago)`. */
+const positiveCountPattern = /^[1-9]/
+const emptyListPattern = /^No resources found in (?<namespace>\S+) namespace/
+
+const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+
+/** These commands help with any fault on a host cluster, when no more specific one is left. */
+const lastResortTemplates = [
+  followUpTemplates.events,
+  describeReleaseTemplate,
+  followUpTemplates.allNodes,
+  followUpTemplates.helmHistory,
+  followUpTemplates.allPods,
 ]
 
-/** For each program, the command that shows more about its messages. */
-const commandsByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
-  'argo-cd': 'kubectl describe applications.argoproj.io --all-namespaces',
-  flux: 'kubectl describe helmreleases --all-namespaces',
-  helm: showHelmHistory,
-  cli: 'vcluster list',
-  platform: platformLog,
-  kubeadm: kubeletLog,
-  node: kubeletLog,
-  coredns: dnsLog,
-  etcd: 'kubectl logs $ETCD-0 --tail=200 --namespace=$NS',
-  'control-plane': controlPlaneLog,
-  syncer: controlPlaneLog,
-}
-
-function suggestForMessage(line: number, evidence: ParsedOutput): readonly string[] {
-  const text = evidence.faultCandidateLines[line] ?? ''
-  const section = evidence.findSection(line)
-  // An event or a status is explained by its object, which `suggestForObject` covers.
-  if (section.object || evidence.rowObjectsByLine.has(line)) return []
-  // The stack of a crash names the program.
-  if (
-    text.startsWith('panic: ') &&
-    evidence.faultCandidateLines.some((otherLine) => otherLine.includes('github.com/loft-sh/loft/'))
-  )
-    return [platformLog]
-  const logSource = identifyLogSource(text, section)
-  const isWaiting =
-    /timed out waiting|deadline exceeded|not ready|is waiting|[Ww]aiting for|critical status/.test(text)
-  const sourceCommand = commandsByLogSource[logSource]
-  return [
-    ...commandsByTopic
-      .filter(({ seen, by }) => (by?.includes(logSource) ?? true) && seen.test(text))
-      .map(({ check }) => check),
-    ...(isWaiting && (logSource === 'helm' || logSource === 'cli') ? [describeReleaseTemplate] : []),
-    ...(text.includes('error executing helm') ? [showHelmHistory] : []),
-    ...(sourceCommand === undefined ? [] : [sourceCommand]),
-  ]
-}
-
 /**
- * Returns commands for the log of a pod, unless the text shows that it never ran. The previous log exists
- * only after a restart.
+ * Returns the most specific command whose output is not in the pasted text yet. `lineIndex` is the line with
+ * the error, if there is one.
  */
-function suggestLogCommands({ POD }: PlaceholderValues, { objects }: ParsedOutput): readonly string[] {
-  const pods = objects.filter(({ kind, name }) => kind === 'pod' && (POD === 'POD' || name === POD))
-  const isWaiting = ({ status = '' }: (typeof pods)[number]): boolean =>
-    /Pending|Creat|Image|Terminating|Unknown/.test(status)
-  if (pods.length > 0 && pods.every(isWaiting)) return []
-  const currentLog = 'kubectl logs $POD --all-containers --tail=50 --namespace=$NS'
-  const previousLog = 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS'
-  const hasRestarted = pods.some(({ status = '', cellsByColumn: { RESTARTS: count } }) =>
-    count === undefined ? /Crash|Error|OOM/.test(status) : /^[1-9]/.test(count),
+export function suggestNextCommand(
+  parsedOutput: OutputWithClusters,
+  subject: ObjectOfLine = unknownSubject,
+  lineIndex?: number,
+): string {
+  const { evidence, deploymentMode } = parsedOutput
+  const cluster = guessCluster(subject, parsedOutput)
+  // Without a host cluster, only workloads have pods. Anything else shows in the log of the control plane.
+  if (deploymentMode && !isHostlessWorkload(subject)) {
+    const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence))
+    return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
+  }
+  const names = resolveNames(subject, cluster, evidence)
+  const pastedKubeContext = evidence.findSection(lineIndex ?? 0).command?.kubeContext
+  const commands = listTemplates(subject, names, parsedOutput, lineIndex).map(
+    (template) => fillCommandTemplate(template, names, chooseKubeContext(template, pastedKubeContext)).text,
   )
-  return hasRestarted ? [previousLog, currentLog] : [currentLog]
+  const newCommand = commands.find((command) => !containsCommandOutput(command, evidence))
+  return newCommand ?? fillCommandTemplate(followUpTemplates.events, names).text
 }
 
-function suggestForObject(
-  { kind, role, isInsideVirtualCluster }: ObjectOfLine,
-  names: PlaceholderValues,
+/** A subject without a virtual cluster is taken to belong to the only one in the pasted text. */
+function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithClusters): VirtualCluster | null {
+  if (subject.cluster) return subject.cluster
+  const isOutsideVcluster = subject.role === 'other'
+  if (isOutsideVcluster || knownClusters.size !== 1) return null
+  const [onlyCluster] = knownClusters.values()
+  return onlyCluster ?? null
+}
+
+/** Works out the values of placeholders such as `$NS` and `$POD`. */
+function resolveNames(
+  subject: ObjectOfLine,
+  guessedCluster: VirtualCluster | null,
   evidence: ParsedOutput,
-): readonly string[] {
-  const hasPod = names.POD !== 'POD'
-  const isOfCluster = names.VC !== 'NAME'
-  if (kind === 'node') return ['kubectl describe node $NODE']
-  if (kind === 'release') return [showHelmHistory, describeReleaseTemplate]
-  if (isInsideVirtualCluster) return [listEvents, controlPlaneLog]
-  if (kind === 'service') return [listServices]
-  if (hasPod && (!isOfCluster || (role !== 'control-plane' && role !== 'etcd')))
-    return [describePod, ...suggestLogCommands(names, evidence), listEvents]
-  if (kind === 'persistentvolumeclaim' && !isOfCluster) return ['kubectl describe pvc --namespace=$NS']
-  if (role === 'other') return [listEvents]
-  return isOfCluster || names.NS !== 'NAMESPACE'
-    ? [describeReleaseTemplate, ...suggestLogCommands(names, evidence)]
-    : [listAllPods]
+): PlaceholderValues {
+  // A pod of unknown origin need not be in the namespace of the guessed cluster.
+  const isPodOfUnknownOrigin = !subject.cluster && isPod(subject, guessedCluster)
+  const cluster = isPodOfUnknownOrigin ? null : guessedCluster
+  const hostNamespace = subject.isInsideVirtualCluster
+    ? guessedCluster?.namespace
+    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence))
+  return resolvePlaceholderValues({ subject, cluster, namespace: hostNamespace })
 }
 
-/** Returns the namespace that the commands in the text have looked into, if it is only one. */
+/** The kind of a subject is often unknown, so this checks whether its name would be filled in for `$POD`. */
+function isPod(subject: ObjectOfLine, cluster: VirtualCluster | null): boolean {
+  const podName = resolvePlaceholderValues({ subject, cluster, namespace: undefined }).POD
+  return subject.name === podName
+}
+
+/** Returns the namespace that the commands in the pasted text have looked into, if it is only one. */
 function findOnlyNamespace({ sections, allLines }: ParsedOutput): string | undefined {
-  const namespaces = new Set([
-    ...sections.flatMap(({ command }) => command?.namespace ?? []),
-    ...allLines.flatMap((line) => /^No resources found in (\S+) namespace/.exec(line)?.[1] ?? []),
-  ])
+  const namespacesInCommands = sections.map(({ command }) => command?.namespace)
+  const emptyNamespaces = allLines.map((line) => emptyListPattern.exec(line)?.groups?.['namespace'])
+  const namespaces = new Set([...namespacesInCommands, ...emptyNamespaces])
+  namespaces.delete(undefined)
   return namespaces.size === 1 ? [...namespaces][0] : undefined
 }
 
-/** These commands help with any fault, when no more specific one is left. */
-const lastResorts = [
-  listEvents,
-  describeReleaseTemplate,
-  'kubectl describe nodes',
-  showHelmHistory,
-  listAllPods,
-]
+/**
+ * A command keeps the kubectl context of the pasted command, unless it is for the host cluster and that
+ * context is of a virtual cluster.
+ */
+function chooseKubeContext(template: string, pastedKubeContext: string | undefined): string | undefined {
+  const isForHostCluster = template !== followUpTemplates.kubeconfig
+  const isContextOfVirtualCluster = vclusterConnectContextPattern.test(pastedKubeContext ?? '')
+  return isForHostCluster && isContextOfVirtualCluster ? undefined : pastedKubeContext
+}
+
+/** Lists the templates for the error message, then those for its subject, then general ones. */
+function listTemplates(
+  subject: ObjectOfLine,
+  names: PlaceholderValues,
+  { evidence, deploymentMode }: OutputWithClusters,
+  lineIndex: number | undefined,
+): readonly string[] {
+  const subjectTemplates = listTemplatesForSubject(subject, names, evidence)
+  if (deploymentMode) return [...subjectTemplates, followUpTemplates.events]
+  const messageTemplates = lineIndex === undefined ? [] : listTemplatesForMessage(lineIndex, evidence)
+  return [...messageTemplates, ...subjectTemplates, ...lastResortTemplates]
+}
 
 /**
- * Returns the command that would show more about a line. Candidates come from its message, then its object;
- * the first one whose output is not in the text yet wins.
+ * Chooses templates by the kind of the subject. A subject that belongs to the release is described with the
+ * whole release.
  */
-export function suggestNextCommand(
-  { evidence, knownClusters, deploymentMode }: OutputWithClusters,
-  knownSubject: Partial<ObjectOfLine> = {},
-  line?: number,
-): string {
-  const subject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false, ...knownSubject }
-  const { name, role, isInsideVirtualCluster } = subject
-  // If the text has only one virtual cluster, a subject without one is taken to belong to it.
-  const mayBeOnly = knownClusters.size === 1 && role !== 'other'
-  const cluster = subject.cluster ?? (mayBeOnly ? [...knownClusters.values()][0] : undefined) ?? null
-  if (deploymentMode && !isHostlessWorkload(subject))
-    return formatHostlessLogCommand(
-      deploymentMode,
-      keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence)) ?? 'NAME',
-    )
-  const namespace = isInsideVirtualCluster ? cluster?.namespace : subject.namespace
-  const subjectNames = resolvePlaceholderValues({ subject, cluster, namespace })
-  // A pod of unknown origin need not be in the namespace of the cluster.
-  const isUnknownPod = name === subjectNames.POD && !subject.cluster
-  const owningCluster = isUnknownPod ? null : cluster
-  const guessedNamespace =
-    namespace ??
-    (isInsideVirtualCluster ? undefined : (owningCluster?.namespace ?? findOnlyNamespace(evidence)))
-  const names = resolvePlaceholderValues({ subject, cluster: owningCluster, namespace: guessedNamespace })
-  // The command keeps the kubectl context of the pasted one, unless that is a virtual cluster and the check
-  // is for the host.
-  const { kubeContext } = evidence.findSection(line ?? 0).command ?? {}
-  const isForHost = (check: string): boolean =>
-    check !== showKubeconfig && vclusterConnectContextPattern.test(kubeContext ?? '')
-  const commands = [
-    ...(line === undefined || deploymentMode ? [] : suggestForMessage(line, evidence)),
-    ...suggestForObject(subject, names, evidence),
-    ...(deploymentMode ? [listEvents] : lastResorts),
-  ].map((check) => fillCommandTemplate(check, names, isForHost(check) ? undefined : kubeContext).text)
-  return (
-    commands.find((command) => !containsCommandOutput(command, evidence)) ??
-    fillCommandTemplate(listEvents, names).text
-  )
+function listTemplatesForSubject(
+  subject: ObjectOfLine,
+  names: PlaceholderValues,
+  evidence: ParsedOutput,
+): readonly string[] {
+  const { kind, role } = subject
+  if (kind === 'node') return [followUpTemplates.faultyNode]
+  if (kind === 'release') return [followUpTemplates.helmHistory, describeReleaseTemplate]
+  if (subject.isInsideVirtualCluster) return [followUpTemplates.events, followUpTemplates.controlPlaneLog]
+  if (kind === 'service') return [followUpTemplates.services]
+
+  const isReleaseKnown = hasKnownReleaseName(names)
+  const isPartOfRelease = isReleaseKnown && (role === 'control-plane' || role === 'etcd')
+  if (hasKnownPodName(names) && !isPartOfRelease) {
+    return [
+      followUpTemplates.podDescription,
+      ...listPodLogTemplates(names, evidence),
+      followUpTemplates.events,
+    ]
+  }
+  if (kind === 'persistentvolumeclaim' && !isReleaseKnown) return [followUpTemplates.volumeClaims]
+  const isOutsideVcluster = role === 'other'
+  if (isOutsideVcluster) return [followUpTemplates.events]
+  const canSelectRelease = isReleaseKnown || hasKnownNamespace(names)
+  if (canSelectRelease) return [describeReleaseTemplate, ...listPodLogTemplates(names, evidence)]
+  return [followUpTemplates.allPods]
+}
+
+/**
+ * Lists the templates for the log of the faulty pod, unless the pasted text shows that it has none. The
+ * previous log exists only after a restart.
+ */
+function listPodLogTemplates(names: PlaceholderValues, { objects }: ParsedOutput): readonly string[] {
+  const allPods = objects.filter(({ kind }) => kind === 'pod')
+  const pods = hasKnownPodName(names) ? allPods.filter(({ name }) => name === names.POD) : allPods
+  const areAllWithoutLog =
+    pods.length > 0 && pods.every(({ status = '' }) => statusWithoutLogPattern.test(status))
+  if (areAllWithoutLog) return []
+  if (pods.some(hasRestarted)) return [followUpTemplates.previousPodLog, followUpTemplates.podLog]
+  return [followUpTemplates.podLog]
+}
+
+function hasRestarted({ status = '', cellsByColumn }: PastedObject): boolean {
+  const restartCount = cellsByColumn['RESTARTS']
+  return restartCount === undefined
+    ? crashedStatusPattern.test(status)
+    : positiveCountPattern.test(restartCount)
 }

@@ -1,83 +1,95 @@
 import { t } from '../i18n/index.ts'
 import type { JsonObject } from '../core/text/json.ts'
-import { formatCommandText } from '../core/text/shell/command.ts'
+import { formatCommandText, type ShellOption } from '../core/text/shell/command.ts'
 import { getAtPath } from '../core/text/values/tree.ts'
+import { replicaCountPaths } from './adapt-setting.ts'
+import type { ProblemInvestigation } from './case.ts'
 import { mayBeInNamespace, type VirtualCluster } from './evidence/clusters.ts'
 import type { ParsedOutput, PastedObject } from './evidence/evidence.ts'
 import type { PrintedRepairStep } from './steps.ts'
-import { replicaCountPaths } from './adapt-setting.ts'
 
-// Recognises in pasted output that a highly available virtual cluster has lost a node or a member (a pod of
-// its control plane or etcd).
+// Recognises in pasted output that a highly available virtual cluster has lost a node or a replica (a pod of
+// its control plane or of etcd).
 
-/** Lists the pods of a control plane and its etcd, as far as the text shows them. */
-const findMemberPods = (
-  { objects }: ParsedOutput,
-  { name, namespace }: VirtualCluster,
-): readonly PastedObject[] =>
-  objects.filter(
-    (object) =>
-      object.kind === 'pod' &&
-      object.name.startsWith(name) &&
-      // The rest of the name is `-0` or `-etcd-0`.
-      /^(?:-etcd)?-\d+$/.test(object.name.slice(name.length)) &&
-      mayBeInNamespace(object, namespace),
-  )
-
-/**
- * Checks whether the control plane or its etcd has several pods, by the values or, without them, by the pods
- * in the text.
- */
-const isHighlyAvailable = (members: readonly PastedObject[], values: JsonObject | null): boolean =>
-  values
-    ? Object.values(replicaCountPaths).some((path) => Number(getAtPath(values, path) ?? 1) > 1)
-    : members.some(({ name }) => !name.endsWith('-0'))
-
-/**
- * Checks whether a highly available cluster lacks one of its members. Any change of the values would then
- * restart the others.
- */
-export function isMemberMissing(
-  evidence: ParsedOutput,
-  cluster: VirtualCluster,
-  values: JsonObject | null,
-): boolean {
-  const members = findMemberPods(evidence, cluster)
-  return isHighlyAvailable(members, values) && members.some(({ isReady }) => isReady === false)
-}
-
+/** The field names are part of the JSON output. */
 export interface FailedNode {
   readonly name: string
-  /** The number of the node that stands for it in the failure simulation: pod `-1` runs on node 2. */
+  /**
+   * The name of the node that stands for it in the failure simulation. Those nodes are numbered from 1, so
+   * pod `-1` runs on node "2".
+   */
   readonly simulated: string
 }
 
-/** Returns the failed node of a highly available cluster; null for all other faults. */
-export function findFailedNode(
-  evidence: ParsedOutput,
-  cluster: VirtualCluster,
-  values: JsonObject | null,
-): FailedNode | null {
-  const node = evidence.objects.find(({ kind, isReady }) => kind === 'node' && isReady === false)
-  const members = findMemberPods(evidence, cluster)
-  if (!node || !isHighlyAvailable(members, values)) return null
-  const lostPod =
-    members.find((object) => object.node === node.name) ?? members.find(({ isReady }) => isReady === false)
-  const podOrdinal = Number(lostPod?.name.at(-1) ?? 0)
-  return { name: node.name, simulated: String(podOrdinal + 1) }
+/** Matches what follows the release name in the name of a replica: `-0` or `-etcd-0`. */
+const replicaSuffixPattern = /^(?:-etcd)?-\d+$/
+
+/**
+ * Checks whether the diagnosed cluster is highly available, and the pasted output shows a replica that is not
+ * ready.
+ */
+export function isMemberMissing({ input, parsedOutput, diagnosedCluster }: ProblemInvestigation): boolean {
+  if (diagnosedCluster.cluster === null) return false
+  const replicas = listReplicaPods(parsedOutput.evidence, diagnosedCluster.cluster)
+  return isHighlyAvailable(replicas, input.values) && replicas.some(isUnready)
+}
+
+/** Returns the failed node of a highly available cluster on a host cluster; null for all other problems. */
+export function findFailedNode(investigation: ProblemInvestigation): FailedNode | null {
+  const { input, parsedOutput, problemDetails, diagnosedCluster } = investigation
+  const { evidence, deploymentMode } = parsedOutput
+  if (problemDetails.problem.symptom.id !== 'node-not-ready' || deploymentMode) return null
+  if (diagnosedCluster.cluster === null || diagnosedCluster.isConflict) return null
+
+  const node = evidence.objects.find((object) => object.kind === 'node' && isUnready(object))
+  const replicas = listReplicaPods(evidence, diagnosedCluster.cluster)
+  if (!node || !isHighlyAvailable(replicas, input.values)) return null
+  const lostReplica = replicas.find((pod) => pod.node === node.name) ?? replicas.find(isUnready)
+  return { name: node.name, simulated: getSimulatedNodeName(lostReplica) }
+}
+
+/** Returns the repair step that runs the failure simulation with the failed node switched off. */
+export function buildWhatIfStep(
+  failedNode: FailedNode,
+  valuesFileNames: readonly string[],
+): PrintedRepairStep {
+  const fileOptions = valuesFileNames.map((fileName): ShellOption => ['--file', fileName])
+  return {
+    text: t`See what still works without this node, and what to do now.`,
+    changes: false,
+    commands: [
+      formatCommandText('vcluster-wizard whatif', ...fileOptions, ['--node-off', failedNode.simulated]),
+    ],
+  }
+}
+
+/** Lists the pods of a control plane and of its etcd, as far as the pasted output shows them. */
+function listReplicaPods({ objects }: ParsedOutput, cluster: VirtualCluster): readonly PastedObject[] {
+  return objects.filter((object) => {
+    if (object.kind !== 'pod' || !object.name.startsWith(cluster.name)) return false
+    const nameSuffix = object.name.slice(cluster.name.length)
+    return replicaSuffixPattern.test(nameSuffix) && mayBeInNamespace(object, cluster.namespace)
+  })
 }
 
 /**
- * Returns the step that runs the failure simulation, which shows what still works without the node, and what
- * to do.
+ * Checks whether the control plane or its etcd has several replicas. Without values, any pod besides the
+ * first one, `-0`, shows that.
  */
-export const buildWhatIfStep = ({ simulated }: FailedNode, files: readonly string[]): PrintedRepairStep => ({
-  text: t`See what still works without this node, and what to do now.`,
-  changes: false,
-  commands: [
-    formatCommandText('vcluster-wizard whatif', ...files.map((file) => ['--file', file] as const), [
-      '--node-off',
-      simulated,
-    ]),
-  ],
-})
+function isHighlyAvailable(replicas: readonly PastedObject[], values: JsonObject | null): boolean {
+  if (!values) return replicas.some(({ name }) => !name.endsWith('-0'))
+  return Object.values(replicaCountPaths).some((path) => Number(getAtPath(values, path) ?? 1) > 1)
+}
+
+function isUnready(object: PastedObject): boolean {
+  return object.isReady === false
+}
+
+/**
+ * Returns "2" for the pod `team-a-1`, and "1" if the pod is unknown. Only the last digit of the pod's ordinal
+ * is read.
+ */
+function getSimulatedNodeName(pod: PastedObject | undefined): string {
+  const podOrdinal = Number(pod?.name.at(-1) ?? 0)
+  return String(podOrdinal + 1)
+}

@@ -1,6 +1,6 @@
 import { t } from '../i18n/index.ts'
 import { defects } from '../core/chart/facts/defects.ts'
-import type { Cause } from './symptoms/symptom.ts'
+import type { Cause, LogSource, Symptom } from './symptoms/symptom.ts'
 import { formatInlineCommand } from '../core/text/shell/command.ts'
 import type { ProblemInvestigation, ProofGaps } from './case.ts'
 import { containsCommandOutput } from './known-output.ts'
@@ -8,165 +8,235 @@ import type { PlaceholderValues } from './command-placeholders.ts'
 import type { DiagnosisInput } from './question.ts'
 import { findCurrentPathsOfKey } from './setting.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
+import { hasKnownPodName, showLogPseudoCommand } from './template-words.ts'
 
-// Writes the remarks that accompany a diagnosis, such as which cluster answered, or which output would prove
-// more. The "subject" is the object that the error is about; `isOther` means that it does not belong to
-// vCluster, and `isConflict` that the text is about another cluster than the user's file.
+// Writes the remarks that accompany a diagnosis of pasted text, such as which cluster sent an error, or which
+// output would prove more. The "subject" is the object that the error is about.
 
-/** Says that the text is about another cluster than the file or the options. */
-export const describeConflict = (name: string, { release }: DiagnosisInput): string =>
-  t`The text is about ${name}, not ${release?.name ?? ''}, so only read-only commands are shown.`
+/** One possible cause of a problem, with all that the remarks on it depend on. */
+interface CauseReport extends ProblemInvestigation {
+  readonly cause: Cause
+  readonly proofGaps: ProofGaps
+  /** The values of placeholders: `VC` is the release name, `NS` its namespace, and `POD` the faulty pod. */
+  readonly names: PlaceholderValues
+}
 
 const timeoutPattern = /i\/o timeout|timed out|deadline ?exceeded|Client\.Timeout|Gateway Time-?out/i
-/** The IDs of the rules that report traffic which a network policy blocks. */
-const blockingPolicyRules = /^(?:netpol-(?!cni|private-nodes)|isolation-blocks-)/
+/**
+ * Matches the IDs of the lint rules that report traffic which a network policy blocks. The rules
+ * `netpol-cni…` and `netpol-private-nodes…` report something else.
+ */
+const blockedTrafficRuleIdPattern = /^(?:netpol-(?!cni|private-nodes)|isolation-blocks-)/
+/** Matches `Service "kubernetes"`, also with escaped quotes. */
+const kubernetesServicePattern = /Service \\?"kubernetes\\?"/
+/** Matches the syncer's "patch virtual object" and "patch host object". */
+const patchedObjectPattern = /patch (?<clusterKind>virtual|host) object/
+
+/** Users run these tools themselves, so they know which cluster a message is about. */
+const clientTools: readonly LogSource[] = ['kubectl', 'cli', 'helm']
 
 /**
- * If the text has a timeout, lists what the network policy in the user's file blocks. A policy drops packets,
- * so programs see only a timeout.
+ * Lists the remarks on one possible cause of a problem. Each helper below returns null if its remark does not
+ * apply.
  */
-export const explainPolicyTimeouts = ({ text, derived }: DiagnosisInput): readonly string[] => {
-  if (!derived || !timeoutPattern.test(text)) return []
-  return derived.findings
-    .filter(({ rule }) => blockingPolicyRules.test(rule))
+export function listAnswerNotes(
+  cause: Cause,
+  proofGaps: ProofGaps,
+  names: PlaceholderValues,
+  investigation: ProblemInvestigation,
+): readonly string[] {
+  const report: CauseReport = { ...investigation, cause, proofGaps, names }
+  const respondingClusterRemark = describeRespondingCluster(investigation)
+  const remarks = [
+    investigation.problemDetails.problem.proofNote ?? null,
+    describeObjectOutsideVcluster(investigation),
+    warnIfAboutOtherCluster(investigation),
+    respondingClusterRemark,
+    askForLabelsOfSubject(report),
+    respondingClusterRemark === null ? askForLabelsOfAllPods(report) : null,
+    askForOutputOfCheck(report),
+    describeSettingVersions(investigation),
+    suggestPathForUnknownKey(report),
+    mentionLogCommand(report),
+    describeFixedVersions(report),
+  ]
+  return remarks.filter((remark) => remark !== null)
+}
+
+/**
+ * If the pasted text has a timeout, lists what the network policy in the user's values blocks. A policy drops
+ * packets, so programs see only a timeout.
+ */
+export function explainPolicyTimeouts(input: DiagnosisInput): readonly string[] {
+  if (!input.derived || !timeoutPattern.test(input.text)) return []
+  return input.derived.findings
+    .filter(({ rule }) => blockedTrafficRuleIdPattern.test(rule))
     .map(
       ({ rule, title, message }) =>
         t`The network policy of your file may cause timeouts. ${title} (${rule}): ${message}`,
     )
 }
 
-/**
- * Lists the notes on one possible cause: whose object it is, which cluster answered, and which output would
- * prove more.
- */
-export function listAnswerNotes(
-  cause: Cause,
-  proof: ProofGaps,
-  names: PlaceholderValues,
-  diagnosisCase: ProblemInvestigation,
-): readonly string[] {
-  const { input, problemDetails, diagnosedCluster, parsedOutput } = diagnosisCase
-  const { problem, settingPath, settingVersionRemark } = problemDetails
-  const { subject, proofNote } = problem
-  const { isOther, isConflict, cluster } = diagnosedCluster
-  const { deploymentMode } = parsedOutput
-  const answeringClusterNote = deploymentMode ? null : describeAnsweringCluster(diagnosisCase)
-  const isOwnerUnclear =
-    !deploymentMode && cluster === null && !isOther && subject.name !== undefined && subject.kind !== 'node'
-  const waitsForCheck =
-    proof.hasWithheldRepairSteps &&
-    !isConflict &&
-    !isOwnerUnclear &&
-    !isOther &&
-    !proof.isVirtualClusterAssumed
-  const fixedIn = cause.requiredChartDefect
-    ? defects[cause.requiredChartDefect].fixedIn
-    : cause.fixedInVersions
-  // The cause of a consequence is not known, so nothing is said about its repair.
-  const isCause = !['consequence', 'waiting'].includes(problem.symptom.precedenceGroup)
-  const showLabelsCommand = formatShowLabelsCommand(names, diagnosisCase)
-  const showAllLabelsCommand = formatInlineCommand(
-    'kubectl get',
-    'pods',
-    ['--show-labels'],
-    ['--all-namespaces'],
-  )
-  const lacksOutput = (command: string): boolean => !containsCommandOutput(command, parsedOutput.evidence)
-  // `cause.of` lists the roles of the objects to which the cause applies.
-  const ownerMatters =
-    proof.hasWithheldRepairSteps || proof.isVirtualClusterAssumed || cause.appliesToRoles !== undefined
-
-  const notes: string[] = []
-  if (proofNote !== undefined) notes.push(proofNote)
-  if (isOther && subject.name !== undefined) notes.push(t`${subject.name} does not belong to vCluster.`)
-  if (isConflict) notes.push(describeConflict(cluster?.name ?? subject.name ?? '', input))
-  if (answeringClusterNote !== null) notes.push(answeringClusterNote)
-  if (isOwnerUnclear && subject.kind !== 'release' && ownerMatters && lacksOutput(showLabelsCommand))
-    notes.push(
-      t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${showLabelsCommand}`,
-    )
-  if (
-    proof.isVirtualClusterAssumed &&
-    subject.name === undefined &&
-    answeringClusterNote === null &&
-    !isFromClientTool(diagnosisCase) &&
-    lacksOutput(showAllLabelsCommand)
-  )
-    notes.push(
-      t`It is not clear which cluster this message is about. Add the output of: ${showAllLabelsCommand}`,
-    )
-  if (isCause && waitsForCheck)
-    notes.push(t`Add the output of the check: the next steps appear once it confirms this cause.`)
-  if (settingVersionRemark !== null && settingPath)
-    notes.push(t`${settingPath.join('.')} exists ${settingVersionRemark}.`)
-  const keyPlace = cause.lintRuleId === 'value-key-unknown' ? suggestKeyPlace(diagnosisCase) : null
-  if (keyPlace !== null) notes.push(keyPlace)
-  if (deploymentMode && cause.checkCommand !== 'log')
-    notes.push(t`The log of the control plane: ${formatHostlessLogCommand(deploymentMode, names.VC)}`)
-  if (isCause && fixedIn) notes.push(t`Fixed in ${fixedIn.join(', ')}.`)
-  return notes
-}
-
-/**
- * For a key that no chart version has at its place, says where it belongs, if there is only one such place.
- */
-function suggestKeyPlace({
-  problemDetails: { settingPath },
-  referenceData,
-}: ProblemInvestigation): string | null {
-  const key = settingPath && !referenceData.findSettingVersions(settingPath) ? settingPath.at(-1) : undefined
-  const [place, ...otherPlaces] =
-    key === undefined ? [] : findCurrentPathsOfKey(key, referenceData.settingVersionTree)
-  return place && otherPlaces.length === 0 ? t`The chart has this key at ${place.join('.')}.` : null
-}
-
-/** Users run these tools themselves, so they know which cluster the message is about. */
-const isFromClientTool = ({ problemDetails }: ProblemInvestigation): boolean =>
-  (['kubectl', 'cli', 'helm'] as const).some((tool) => problemDetails.problem.logSources.has(tool))
-
-/**
- * Returns the command that shows whose object it is. The subject of an event may be gone or was never
- * created, so its neighbours are listed instead.
- */
-function formatShowLabelsCommand(
-  { NS, POD }: PlaceholderValues,
-  { parsedOutput, problemDetails }: ProblemInvestigation,
-): string {
-  const isListed = parsedOutput.evidence.findObjectsByName(POD).some(({ kind }) => kind === 'pod')
-  const isNamed = POD !== 'POD' && (isListed || problemDetails.problem.subject.kind !== 'event')
-  const objects = isNamed ? `pod/${POD}` : 'pods,statefulsets,deployments'
-  return formatInlineCommand('kubectl get', objects, ['--show-labels'], ['--namespace', NS])
-}
-
-/**
- * Says whether the host cluster or the virtual cluster answered. vCluster itself usually writes to the host
- * cluster, while kubectl and others can use either.
- */
-function describeAnsweringCluster({
+export function warnIfAboutOtherCluster({
+  input,
   problemDetails,
   diagnosedCluster,
-  parsedOutput,
 }: ProblemInvestigation): string | null {
-  const { problem, involvesVirtualCluster } = problemDetails
-  const { symptom, logSources, subject } = problem
-  if (!symptom.mayComeFromEitherApiServer) return null
-  const line = parsedOutput.evidence.faultCandidateLines[problem.lineIndex] ?? ''
+  if (!diagnosedCluster.isConflict) return null
+  const nameInText = diagnosedCluster.cluster?.name ?? problemDetails.problem.subject.name ?? ''
+  return describeConflict(nameInText, input)
+}
+
+/** Says that the pasted text is about another cluster than the user's values file or command-line options. */
+export function describeConflict(nameInText: string, { release }: DiagnosisInput): string {
+  return t`The text is about ${nameInText}, not ${release?.name ?? ''}, so only read-only commands are shown.`
+}
+
+/**
+ * Checks whether a symptom, such as a crash loop, only follows from another fault, which it does not name.
+ * Nothing can then be said about a repair.
+ */
+export function isMerelyResultOfFault({ precedenceGroup }: Symptom): boolean {
+  return precedenceGroup === 'consequence' || precedenceGroup === 'waiting'
+}
+
+function describeObjectOutsideVcluster({
+  problemDetails,
+  diagnosedCluster,
+}: ProblemInvestigation): string | null {
+  const { name } = problemDetails.problem.subject
+  if (!diagnosedCluster.isOther || name === undefined) return null
+  return t`${name} does not belong to vCluster.`
+}
+
+/**
+ * For an error that either API server can send, says whether the host cluster or the virtual cluster sent it.
+ */
+function describeRespondingCluster(investigation: ProblemInvestigation): string | null {
+  const { parsedOutput, problemDetails } = investigation
+  const { symptom, logSources, lineIndex } = problemDetails.problem
+  if (parsedOutput.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
+  const line = parsedOutput.evidence.faultCandidateLines[lineIndex] ?? ''
+  const isFromSyncer = logSources.has('syncer')
   // On the host cluster, a synced Service has another name.
-  if (logSources.has('syncer') && /Service \\?"kubernetes\\?"/.test(line))
-    return t`The virtual cluster answered.`
-  const [, side] = /patch (virtual|host) object/.exec(line) ?? []
-  if (side !== undefined)
-    return side === 'host' ? t`The host cluster answered.` : t`The virtual cluster answered.`
-  if (logSources.has('syncer'))
-    return t`vCluster usually writes to the host cluster here, so look there first.`
-  const isKnown =
-    involvesVirtualCluster ||
-    diagnosedCluster.cluster !== null ||
-    diagnosedCluster.isOther ||
-    !['unknown', 'coredns'].includes(subject.role)
-  if (isKnown || diagnosedCluster.context !== undefined || logSources.has('etcd')) return null
-  const unknownCluster = t`The text does not say which cluster answered, the host cluster or a virtual one.`
-  return logSources.has('kubectl')
-    ? `${unknownCluster} ${t`This shows it: ${formatInlineCommand('kubectl config current-context')}`}`
-    : unknownCluster
+  if (isFromSyncer && kubernetesServicePattern.test(line)) return t`The virtual cluster answered.`
+  const { clusterKind } = patchedObjectPattern.exec(line)?.groups ?? {}
+  if (clusterKind === 'host') return t`The host cluster answered.`
+  if (clusterKind === 'virtual') return t`The virtual cluster answered.`
+  if (isFromSyncer) return t`vCluster usually writes to the host cluster here, so look there first.`
+  if (hasSignOfWhichCluster(investigation)) return null
+  const remark = t`The text does not say which cluster answered, the host cluster or a virtual one.`
+  if (!logSources.has('kubectl')) return remark
+  return `${remark} ${t`This shows it: ${formatInlineCommand('kubectl config current-context')}`}`
+}
+
+/** Checks whether anything in the pasted text tells which cluster the error is from. */
+function hasSignOfWhichCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
+  const { subject, logSources } = problemDetails.problem
+  const hasVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
+  // CoreDNS runs in both clusters.
+  const hasTellingRole = subject.role !== 'unknown' && subject.role !== 'coredns'
+  const hasKubeContext = diagnosedCluster.context !== undefined
+  if (hasVirtualCluster || diagnosedCluster.isOther || hasTellingRole) return true
+  return hasKubeContext || logSources.has('etcd')
+}
+
+/** Checks whether the subject has a name, but nothing shows whether it belongs to a virtual cluster. */
+function isMembershipUnclear({
+  parsedOutput,
+  problemDetails,
+  diagnosedCluster,
+}: ProblemInvestigation): boolean {
+  const { name, kind } = problemDetails.problem.subject
+  if (parsedOutput.deploymentMode) return false
+  if (name === undefined || kind === 'node') return false
+  return diagnosedCluster.cluster === null && !diagnosedCluster.isOther
+}
+
+/** The labels of the subject show whether it belongs to a virtual cluster. */
+function askForLabelsOfSubject(report: CauseReport): string | null {
+  const { cause, proofGaps, problemDetails, parsedOutput } = report
+  const { subject } = problemDetails.problem
+  if (!isMembershipUnclear(report) || subject.kind === 'release') return null
+  const hasProofGap = proofGaps.hasWithheldRepairSteps || proofGaps.isVirtualClusterAssumed
+  const doesMembershipMatter = hasProofGap || cause.appliesToRoles !== undefined
+  if (!doesMembershipMatter) return null
+  const command = formatShowLabelsCommand(report)
+  if (containsCommandOutput(command, parsedOutput.evidence)) return null
+  return t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${command}`
+}
+
+/**
+ * The pod of an event may be gone or was never created, so the other objects of its namespace are listed
+ * instead.
+ */
+function formatShowLabelsCommand({ names, parsedOutput, problemDetails }: CauseReport): string {
+  const isPodInOutput = parsedOutput.evidence.findObjectsByName(names.POD).some(({ kind }) => kind === 'pod')
+  const mayPodBeGone = problemDetails.problem.subject.kind === 'event' && !isPodInOutput
+  const objects =
+    hasKnownPodName(names) && !mayPodBeGone ? `pod/${names.POD}` : 'pods,statefulsets,deployments'
+  return formatInlineCommand('kubectl get', objects, ['--show-labels'], ['--namespace', names.NS])
+}
+
+/** If the error names no object, the labels of all pods show whether a virtual cluster is involved. */
+function askForLabelsOfAllPods({ proofGaps, problemDetails, parsedOutput }: CauseReport): string | null {
+  const { subject, logSources } = problemDetails.problem
+  if (!proofGaps.isVirtualClusterAssumed || subject.name !== undefined) return null
+  if (clientTools.some((tool) => logSources.has(tool))) return null
+  const command = formatInlineCommand('kubectl get', 'pods', ['--show-labels'], ['--all-namespaces'])
+  if (containsCommandOutput(command, parsedOutput.evidence)) return null
+  return t`It is not clear which cluster this message is about. Add the output of: ${command}`
+}
+
+/**
+ * Asks for the output of the command that confirms the cause, if only that proof is missing for the remaining
+ * repair steps.
+ */
+function askForOutputOfCheck(report: CauseReport): string | null {
+  const { proofGaps, problemDetails, diagnosedCluster } = report
+  if (!proofGaps.hasWithheldRepairSteps || isMerelyResultOfFault(problemDetails.problem.symptom)) return null
+  const isWrongCluster = diagnosedCluster.isConflict || diagnosedCluster.isOther
+  const isClusterInDoubt = proofGaps.isVirtualClusterAssumed || isMembershipUnclear(report)
+  if (isWrongCluster || isClusterInDoubt) return null
+  return t`Add the output of the check: the next steps appear once it confirms this cause.`
+}
+
+/**
+ * Returns a sentence such as "a.b exists from 0.24 on.", if only some chart versions have the setting in the
+ * error.
+ */
+function describeSettingVersions({ problemDetails }: ProblemInvestigation): string | null {
+  const { settingPath, settingVersionRemark } = problemDetails
+  if (!settingPath || settingVersionRemark === null) return null
+  return t`${settingPath.join('.')} exists ${settingVersionRemark}.`
+}
+
+/**
+ * For a path that no chart version has, says where its last key belongs, if the newest chart has that key
+ * exactly once.
+ */
+function suggestPathForUnknownKey({ cause, problemDetails, referenceData }: CauseReport): string | null {
+  const { settingPath } = problemDetails
+  if (cause.lintRuleId !== 'value-key-unknown' || !settingPath) return null
+  const isPathInAnyChart = Boolean(referenceData.findSettingVersions(settingPath))
+  const key = settingPath.at(-1)
+  if (isPathInAnyChart || key === undefined) return null
+  const [rightPath, ...otherPaths] = findCurrentPathsOfKey(key, referenceData.settingVersionTree)
+  if (!rightPath || otherPaths.length > 0) return null
+  return t`The chart has this key at ${rightPath.join('.')}.`
+}
+
+/**
+ * Without a host cluster, says how to read the log, unless the command that confirms the cause already does.
+ */
+function mentionLogCommand({ cause, names, parsedOutput: { deploymentMode } }: CauseReport): string | null {
+  if (!deploymentMode || cause.checkCommand === showLogPseudoCommand) return null
+  return t`The log of the control plane: ${formatHostlessLogCommand(deploymentMode, names.VC)}`
+}
+
+function describeFixedVersions({ cause, problemDetails }: CauseReport): string | null {
+  const defectId = cause.requiredChartDefect
+  const fixedVersions = defectId ? defects[defectId].fixedIn : cause.fixedInVersions
+  if (!fixedVersions || isMerelyResultOfFault(problemDetails.problem.symptom)) return null
+  return t`Fixed in ${fixedVersions.join(', ')}.`
 }

@@ -8,40 +8,49 @@ import type { Runbook } from '../core/operate/runbook/runbook.ts'
  * cluster.
  */
 export interface DiagnosisInput {
+  /** The pasted output, such as a log, an error of Helm or a table of kubectl. */
   readonly text: string
-  /** The values of the open file; null without one. */
+  /** The overrides in the user's values file, without the chart defaults; null without such a file. */
   readonly values: JsonObject | null
-  /** The rendered chart and the findings for these values, which can rule out causes. */
-  readonly derived?: {
-    readonly effective: JsonObject
-    readonly manifests: readonly Manifest[]
-    readonly findings: readonly {
-      readonly rule: string
-      readonly paths: readonly Path[]
-      readonly title: string
-      readonly message: string
-    }[]
-  }
-  /** The names of the values files in commands; later ones win. */
+  readonly derived?: ValuesAnalysis
+  /** The names under which printed commands refer to the values files. Later files override earlier ones. */
   readonly files?: readonly string[]
   /**
-   * Names of the release in the open file or in options. If the text is about another one, no command changes
-   * anything.
+   * The release that the user asks about, from the values file or from command-line options. If the pasted
+   * output is about another release, only read-only commands are printed.
    */
   readonly release?: Partial<Pick<Release, 'name' | 'namespace'>>
   /** The running version, if the user has stated it. Commands use it only if it includes the patch number. */
   readonly chartVersion?: string | undefined
-  /** The tool that installed the release; without it, the text decides. */
+  /** The tool that installed the release. If it is missing or null, it is inferred from the pasted output. */
   readonly installer?: (Pick<InstallerDetails, 'tool'> & Partial<InstallerDetails>) | null
-  /** The symptom that was chosen before its output was pasted. */
+  /**
+   * The entry, such as "Pod stays Pending", that the user chose from the list of symptoms before pasting the
+   * output.
+   */
   readonly choice?: string
   /**
-   * Returns the runbook of the open file for a release. Repair steps take their backup and restore commands
-   * from it.
+   * Builds the runbook for a release with the user's values. Repair steps take their backup and restore
+   * commands from it.
    */
   readonly runbookFor?: (
     release: Pick<Release, 'name' | 'namespace'>,
     installer: InstallerDetails,
-    context?: string,
+    kubeContext?: string,
   ) => Runbook
+}
+
+/**
+ * What rendering the chart and running the lint rules gives for the user's values. It can rule out causes.
+ */
+interface ValuesAnalysis {
+  /** The overrides merged with the chart defaults. */
+  readonly effective: JsonObject
+  readonly manifests: readonly Manifest[]
+  readonly findings: readonly {
+    readonly rule: string
+    readonly paths: readonly Path[]
+    readonly title: string
+    readonly message: string
+  }[]
 }

@@ -1,8 +1,21 @@
 import type { PlaceholderValues, FaultyComponent } from './command-placeholders.ts'
+import { hasKnownPodName, hasKnownReleaseName } from './template-words.ts'
 
-// Rewrites the command templates of the symptom tables to use label selectors where an object's name is
-// unknown. In a template, `$VC` is the release name, `$NS` its namespace, and `$POD` the pod with the fault.
-// An unknown name has the value `NAME` or `POD`.
+// A diagnosis often does not know the name of the object that a command is about. This file rewrites command
+// templates to use label selectors then.
+//
+// In a template, `$VC` is the release name, `$NS` its namespace, and `$POD` the faulty pod. `$VC-0` stands
+// for a pod of the control plane, and `$ETCD-0` for a pod of etcd.
+
+/**
+ * A template about one pod, in parts: `kubectl logs $POD --tail=50` has the verb `logs`, the placeholder
+ * `$POD`, and the rest ` --tail=50`.
+ */
+interface PodCommand {
+  readonly verb: string
+  readonly podPlaceholder: string
+  readonly rest: string
+}
 
 /**
  * Shows the state and events of everything that runs a virtual cluster, whether it is a StatefulSet or a
@@ -12,7 +25,7 @@ export const describeReleaseTemplate =
   'kubectl describe pods,statefulsets,deployments,replicasets,pvc --selector=release=$VC --namespace=$NS'
 
 /** The labels of the chart, and those that vCluster gives to synced pods. */
-const selectors: Readonly<Record<FaultyComponent, string>> = {
+const selectorsByComponent: Readonly<Record<FaultyComponent, string>> = {
   'control-plane': '--selector=app=vcluster,release=$VC',
   etcd: '--selector=app=vcluster-etcd,release=$VC',
   coredns: '--selector=k8s-app=vcluster-kube-dns',
@@ -20,51 +33,103 @@ const selectors: Readonly<Record<FaultyComponent, string>> = {
 }
 
 /**
- * Matches the start of a command about one pod, such as `kubectl logs $POD`. The groups are the verb and the
- * pod.
+ * Matches the start of a template about one pod, such as `kubectl logs $POD` or `kubectl describe pod/$VC-0`.
  */
-const podCommand = /^kubectl (logs|describe|get|exec) (?:pod\/)?(\$POD|\$VC-0|\$ETCD-0)(?= )/
+const podCommandPattern =
+  /^kubectl (?<verb>logs|describe|get|exec) (?:pod\/)?(?<podPlaceholder>\$POD|\$VC-0|\$ETCD-0)(?= )/
+/** Matches the start of a template such as `kubectl scale statefulset/$VC`, unless it reads a JSONPath. */
+const statefulSetCommandPattern =
+  /^kubectl (?<verb>get|describe|scale|rollout (?:restart|status)) statefulset\/\$VC(?= )(?!.*jsonpath)/
+const readOnlyCommandPattern = /^kubectl (?:get|describe|logs) /
+/** Matches `--selector=release=$VC` and `--selector=vcluster.loft.sh/managed-by=$VC`. */
+const releaseSelectorPattern = /(?<selectorWithoutValue>--selector=(?:release|\S+managed-by))=\$VC/
 
 /**
- * Makes a command about one pod use the pod that the text names, or else a selector for the pod's component.
+ * For example, `kubectl logs $VC-0 --tail=50` becomes `kubectl logs --selector=app=vcluster,release=$VC
+ * --tail=50`, unless a pod of the control plane is known by name.
  */
-function adaptPodReference(text: string, names: PlaceholderValues): string {
-  const [prefix, verb, pod] = podCommand.exec(text) ?? []
-  if (prefix === undefined) return text
-  const rest = text.slice(prefix.length)
-  const isOfEtcd = pod === '$ETCD-0' && names.ETCD !== names.VC
-  const fixedOwner = isOfEtcd ? 'etcd' : 'control-plane'
-  const owner = pod === '$POD' ? names.podComponent : fixedOwner
-  const isNamed =
-    names.POD !== 'POD' && owner === names.podComponent && (pod === '$POD' || names.POD === names.MEMBER)
-  // `$$POD` is the escaped form of `$POD` in a replacement.
-  if (isNamed || owner === null) return text.replace(pod ?? '', '$$POD')
-  // kubectl exec has no selector, but finds a pod of a Service. etcd always is a StatefulSet.
-  if (verb === 'exec') return owner === 'control-plane' ? `kubectl exec service/$VC${rest}` : text
-  // With a selector, kubectl shows only ten lines unless told otherwise.
-  if (verb === 'logs')
-    return `kubectl logs ${selectors[owner]}${rest.includes('--tail') ? '' : ' --tail=-1'}${rest}`
-  return `kubectl ${verb} pods ${selectors[owner]}${rest.replace('jsonpath={.', 'jsonpath={.items[*].')}`
+export function generalizeCommandTemplate(template: string, names: PlaceholderValues): string {
+  const templateWithSelectors = selectStatefulSetOrDeployment(selectPod(template, names))
+  // A command that only reads can do without the release name, because a namespace holds one virtual cluster.
+  if (!hasKnownReleaseName(names) && readOnlyCommandPattern.test(templateWithSelectors)) {
+    return removeReleaseNameFromSelector(templateWithSelectors)
+  }
+  return templateWithSelectors
 }
 
 /**
- * Matches a command about `statefulset/$VC` that reads no JSONPath. The group is the command up to its verb.
+ * Makes a template about one pod name the faulty pod if that pod fits, or else select all pods of the
+ * component.
  */
-const workloadCommand =
-  /^(kubectl (?:get|describe|scale|rollout (?:restart|status))) statefulset\/\$VC(?= )(?!.*jsonpath)/
+function selectPod(template: string, names: PlaceholderValues): string {
+  const podCommand = parsePodCommand(template)
+  if (podCommand === null) return template
+  const { podPlaceholder } = podCommand
+  const component = findComponent(podPlaceholder, names)
+  // For a pod of an unknown component, there is no selector.
+  if (component === null) return template
+  if (canStandForFaultyPod(podPlaceholder, component, names))
+    return template.replace(podPlaceholder, () => '$POD')
+  if (podCommand.verb !== 'exec') return formatSelectorCommand(podCommand, selectorsByComponent[component])
+  // `kubectl exec` takes no selector, but finds a pod of a Service. `$ETCD-0` can stay, because etcd always
+  // is a StatefulSet.
+  return component === 'control-plane' ? `kubectl exec service/$VC${podCommand.rest}` : template
+}
+
+function parsePodCommand(template: string): PodCommand | null {
+  const { verb, podPlaceholder } = podCommandPattern.exec(template)?.groups ?? {}
+  if (verb === undefined || podPlaceholder === undefined) return null
+  return { verb, podPlaceholder, rest: template.replace(podCommandPattern, '') }
+}
+
+/** Returns the component whose pod a placeholder stands for; null if that is unknown. */
+function findComponent(podPlaceholder: string, names: PlaceholderValues): FaultyComponent | null {
+  if (podPlaceholder === '$POD') return names.podComponent
+  // Embedded etcd runs in the StatefulSet of the control plane, which has the name of the release.
+  const hasEmbeddedEtcd = names.ETCD === names.VC
+  return podPlaceholder === '$ETCD-0' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
+}
+
+/** Checks whether the name of the faulty pod is known, and the placeholder asks for such a pod. */
+function canStandForFaultyPod(
+  podPlaceholder: string,
+  component: FaultyComponent,
+  names: PlaceholderValues,
+): boolean {
+  if (!hasKnownPodName(names)) return false
+  if (podPlaceholder === '$POD') return true
+  // `MEMBER` always is a pod of the control plane or of etcd.
+  const isFaultyPodReplica = names.POD === names.MEMBER
+  return isFaultyPodReplica && names.podComponent === component
+}
+
+function formatSelectorCommand({ verb, rest }: PodCommand, selector: string): string {
+  if (verb === 'logs') {
+    // With a selector, kubectl shows only ten lines unless told otherwise.
+    const tailOption = rest.includes('--tail') ? '' : ' --tail=-1'
+    return `kubectl logs ${selector}${tailOption}${rest}`
+  }
+  // With a selector, kubectl returns a list of pods.
+  const restForList = rest.replace('jsonpath={.', 'jsonpath={.items[*].')
+  return `kubectl ${verb} pods ${selector}${restForList}`
+}
 
 /**
- * Makes a command template work for every kind of control plane. It uses labels to find pods that the text
- * does not name, and the StatefulSet, which may be a Deployment. A command that only reads needs no release
- * name, because a namespace holds one virtual cluster.
+ * The templates assume that the control plane is a StatefulSet, but it may be a Deployment. A selector finds
+ * either.
  */
-export function generalizeCommandTemplate(text: string, names: PlaceholderValues): string {
-  const generalText = adaptPodReference(text, names).replace(
-    workloadCommand,
-    (_, prefix: string) => `${prefix} statefulsets,deployments ${selectors['control-plane']}`,
-  )
-  // Without a release name, the selector asks only for the presence of the label.
-  return names.VC === 'NAME' && /^kubectl (?:get|describe|logs) /.test(generalText)
-    ? generalText.replace(',release=$VC', '').replace(/(--selector=(?:release|\S+managed-by))=\$VC/, '$1')
-    : generalText
+function selectStatefulSetOrDeployment(template: string): string {
+  const { verb } = statefulSetCommandPattern.exec(template)?.groups ?? {}
+  if (verb === undefined) return template
+  const rest = template.replace(statefulSetCommandPattern, '')
+  return `kubectl ${verb} statefulsets,deployments ${selectorsByComponent['control-plane']}${rest}`
+}
+
+/**
+ * Turns `--selector=app=vcluster,release=$VC` into `--selector=app=vcluster`, and `--selector=release=$VC`
+ * into `--selector=release`, which matches any value.
+ */
+function removeReleaseNameFromSelector(template: string): string {
+  const templateWithoutSecondLabel = template.replace(',release=$VC', '')
+  return templateWithoutSecondLabel.replace(releaseSelectorPattern, '$<selectorWithoutValue>')
 }

@@ -2,224 +2,232 @@ import { getInstallerOperations } from '../core/exchange/installers/index.ts'
 import { standaloneDataFolder } from '../core/exchange/installers/standalone/commands.ts'
 import { isGitOps } from '../core/exchange/installers/tools.ts'
 import { isUndoneByGitOps, type InstallerStep } from '../core/exchange/installers/shared/operations.ts'
-import { addHostGuardsToBlocks } from '../core/operate/runbook/host-guard.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
-import { addGitOpsPause } from '../core/operate/runbook/installers.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
-import { changesCluster, matchesProgramCall } from '../core/text/shell/command.ts'
-import {
-  buildMemberBackupBlocks,
-  buildReplaceMemberBlocks,
-} from '../core/operate/runbook/stores/etcd-members.ts'
-import { buildEtcdBackupBlocks } from '../core/operate/runbook/stores/etcd.ts'
-import { adaptCommand, type CommandContext, getDiagnosedEtcdAccess } from './command-context.ts'
+import { changesCluster, matchesProgramCall, type PrintedCommand } from '../core/text/shell/command.ts'
+import { adaptCommand, type CommandContext } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'
+import { buildProcedureOfStep } from './repair-procedures.ts'
+import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words.ts'
 
-// Turns the repair steps of the symptom tables into instructions for the user's installation. In the tables,
-// the pseudo-command `apply` stands for "apply the values with your installer".
+// The symptom tables list the repair steps for each cause of a known error, with command templates. This file
+// turns them into instructions for the user's installation, and adds the steps that the installer (such as
+// Helm or Flux) needs.
 
-/** A step with the names filled in, and its commands in order. */
+/** An instruction as the user sees it. The field names are part of the JSON output. */
 export interface PrintedRepairStep {
   readonly text: string
   readonly commands: readonly string[]
-  /** A command changes the cluster, so it is only for a cause that the check has confirmed. */
+  /** Whether one of the commands changes the cluster, so that the user should first confirm the cause. */
   readonly changes: boolean
-  /** The section of the runbook with the commands, which needs the values of the cluster. */
+  /** The ID of the runbook section in which the user finds the commands, if they are not printed here. */
   readonly runbook?: RepairStep['runbook']
 }
 
-/** A `PrintedRepairStep` whose commands are not yet printed as text. */
-type Step = Pick<InstallerStep, 'text' | 'commands'> & Pick<RepairStep, 'runbook'>
-
-const endSentence = (text: string): string => (/[.:]$/.test(text) ? text : `${text}.`)
-
-/** Converts a step of the installing tool, and appends its note to its text. */
-const convertToolStep = ({ text, commands, note }: InstallerStep): Step => ({
-  text: note === undefined ? text : `${endSentence(text)} ${note}`,
-  commands,
-})
-
-/** Converts a section of the runbook into steps. Texts belong to the command that follows them. */
-function convertRunbookBlocks(lead: string, blocks: readonly RunbookBlock[]): readonly Step[] {
-  const steps: Step[] = []
-  let texts = [lead]
-  for (const block of blocks)
-    if (block.kind === 'command') {
-      const text = [...texts, ...(block.note === undefined ? [] : [block.note])].map(endSentence).join(' ')
-      steps.push({ text, commands: [block] })
-      texts = []
-    } else if (block.kind === 'list') texts.push(...block.items)
-    else if (block.kind !== 'table') texts.push(block.text)
-  return texts.length > 0 ? [...steps, { text: texts.map(endSentence).join(' '), commands: [] }] : steps
+/** A step with the real names. Its commands are still objects that know what they change. */
+interface Instruction extends Pick<RepairStep, 'runbook'> {
+  readonly text: string
+  readonly commands: readonly PrintedCommand[]
 }
 
-/**
- * Returns the runbook procedure that a repair step refers to; empty if there is none, or it needs the
- * cluster's values and they are unknown.
- */
-function findProcedure(
-  { runbook, etcdMemberProcedure }: RepairStep,
-  commandContext: CommandContext,
-): readonly RunbookBlock[] {
-  const { names, installer, isEmbedded, sectionOf } = commandContext
-  const etcd = getDiagnosedEtcdAccess(commandContext)
-  const { healthy } = names.etcdPods
-  // `runbook` names a section of the runbook, and `members` a procedure for single etcd members.
-  // Back up from the member that is known to be healthy: a damaged member may still be ready, and could be
-  // picked otherwise.
-  if (runbook === 'back-up' && healthy !== null && !isEmbedded)
-    return buildEtcdBackupBlocks({ ...etcd, memberPodRef: `pod/${healthy}` })
-  if (etcdMemberProcedure === 'back-up-one') return buildMemberBackupBlocks(etcd)
-  if (etcdMemberProcedure === 'replace-one')
-    return addGitOpsPause(
-      buildReplaceMemberBlocks(etcd, { brokenPod: names.etcdPods.broken, healthyPod: healthy }),
-      installer,
-    )
-  // For a rejoin, neither the broken nor a healthy pod is named, so the reader chooses.
-  if (etcdMemberProcedure === 'rejoin' && isEmbedded)
-    return buildReplaceMemberBlocks(etcd, { brokenPod: null, healthyPod: null })
-  // The runbook's failure steps are never inlined: only a person can tell whether a machine is really off.
-  return runbook === undefined || runbook === 'failures' ? [] : sectionOf(runbook)
+/** The context of one repair, with the commands of its installer. */
+interface RepairContext extends CommandContext {
+  readonly installerOperations: ReturnType<typeof getInstallerOperations>
+  /** Flux or Argo CD would undo one of the repair steps. */
+  readonly needsGitOpsPause: boolean
 }
 
-/**
- * Repeats a `kubectl patch pvc` command for each volume claim, because all members of a StatefulSet need the
- * same size.
- */
-const forEachClaim = (text: string, { names }: CommandContext): readonly string[] =>
-  text.startsWith('kubectl patch pvc/$PVC ')
-    ? names.volumeClaims.map((claim) => text.replace('$PVC', claim))
-    : [text]
+const sentenceEndPattern = /[.:]$/
 
-/**
- * Expands a step from the symptom tables with names and commands. The last parameter has the installer's
- * steps that replace `apply`.
- */
-function expandStep(
-  step: RepairStep,
-  commandContext: CommandContext,
-  [firstApplyStep, ...otherApplySteps]: readonly Step[],
-): readonly Step[] {
-  const { commands = [], runbook } = step
-  const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
-  if (firstApplyStep && commands.includes('apply'))
-    return [
-      {
-        text: isGitOps(commandContext.installer) ? `${stepText} ${firstApplyStep.text}` : stepText,
-        commands: firstApplyStep.commands,
-      },
-      ...otherApplySteps,
-    ]
-  const blocks = commandContext.mayChange ? findProcedure(step, commandContext) : []
-  if (blocks.length > 0)
-    return convertRunbookBlocks(
-      stepText,
-      addHostGuardsToBlocks(getDiagnosedEtcdAccess(commandContext), blocks),
-    )
-  return [
-    {
-      text: stepText,
-      commands: commands
-        .flatMap((template) => forEachClaim(template, commandContext))
-        .map((template) => adaptCommand(template, commandContext)),
-      ...(runbook !== undefined && { runbook }),
-    },
-  ]
-}
-
-/**
- * A repair must not change the chart version, so an unknown one is looked up before the first command that
- * needs it.
- */
-function insertVersionLookup(steps: readonly Step[], commandContext: CommandContext): readonly Step[] {
-  const upgradeIndex = steps.findIndex(({ commands }) =>
-    commands.some(({ programCalls }) =>
-      programCalls.some((call) => matchesProgramCall(call, 'helm upgrade', 'vcluster create')),
-    ),
-  )
-  const isVersionKnown = commandContext.names.VERSION !== 'VERSION'
-  const isWrapperChart = commandContext.installer.wrapper !== undefined
-  if (upgradeIndex < 0 || isVersionKnown || isWrapperChart) return steps
-  // Source for Docker: loft-sh/vcluster cmd/vcluster/cmd/version.go.
-  const lookup =
-    commandContext.deploymentMode === 'docker'
-      ? `docker exec vcluster.cp.$VC ${standaloneDataFolder}/bin/vcluster version`
-      : 'helm history $VC --namespace=$NS'
-  return steps.toSpliced(upgradeIndex, 0, {
-    text: t`Look up the deployed version, and use it for VERSION in the next step.`,
-    commands: [adaptCommand(lookup, commandContext)],
-  })
-}
-
-/**
- * Returns the installer's steps that apply changed values. `needsPause` says that a GitOps tool would undo
- * one of the repair steps.
- */
-function buildApplySteps(
-  operations: ReturnType<typeof getInstallerOperations>,
-  commandContext: CommandContext,
-  needsPause: boolean,
-): readonly Step[] {
-  const { installer, names, isInstallerKnown, deploymentMode } = commandContext
-  const hasPauseStep = needsPause && operations.pauseAndResume !== null
-  // If the Flux or Argo CD object is unknown, commands for it could hit another one. Both tools follow Git,
-  // so a commit is enough.
-  if (!deploymentMode && isGitOps(installer) && !isInstallerKnown && !hasPauseStep)
-    return [{ text: t`Commit the changed values.`, commands: [] }]
-  const [file, ...laterFiles] = commandContext.files
-  const release = { name: names.VC, namespace: names.NS }
-  return operations
-    .apply({
-      installer,
-      release,
-      chart: names.VERSION,
-      file,
-      overridingValuesFiles: laterFiles,
-      isPaused: needsPause,
-    })
-    .map(convertToolStep)
-}
-
-const printStep = ({ commands, ...step }: Step): PrintedRepairStep => ({
-  ...step,
-  commands: commands.map(({ text }) => text),
-  changes: commands.some(changesCluster),
-})
-
-/**
- * Returns the steps of a cause for the tool that installed the release: Flux and Argo CD are paused before
- * they would undo a step, and resumed at the end; changed values are applied if the text proves the cause.
- */
+/** Returns the instructions for the repair steps of a cause. */
 export function buildRepairSteps(
   steps: readonly RepairStep[],
   commandContext: CommandContext,
 ): readonly PrintedRepairStep[] {
-  const { installer, mayChange, deploymentMode } = commandContext
-  const operations = getInstallerOperations({ ...installer, tool: deploymentMode ?? installer.tool })
+  const repairContext = buildRepairContext(steps, commandContext)
+  const instructions = insertVersionLookup(expandSteps(steps, repairContext), repairContext)
+  return wrapInGitOpsPause(instructions, steps, repairContext).map(printInstruction)
+}
+
+function buildRepairContext(steps: readonly RepairStep[], commandContext: CommandContext): RepairContext {
+  const { installer, deploymentMode } = commandContext
+  // Standalone and the Docker driver have their own operations, in place of those of an installer.
+  const installerOperations = getInstallerOperations({ ...installer, tool: deploymentMode ?? installer.tool })
   const templates = steps.flatMap(({ commands = [] }) => commands)
-  const needsPause = templates.some((template) => isUndoneByGitOps(adaptCommand(template, commandContext)))
-  const applySteps = buildApplySteps(operations, commandContext, needsPause)
-  const expandedSteps = steps.map((step) => expandStep(step, commandContext, applySteps))
+  const needsGitOpsPause = templates.some((template) =>
+    isUndoneByGitOps(adaptCommand(template, commandContext)),
+  )
+  return { ...commandContext, installerOperations, needsGitOpsPause }
+}
 
-  // If a step edits the values and none applies them, the steps that do so are inserted.
-  const lastEditIndex = steps.findLastIndex(({ changesValues = false }) => changesValues)
-  const editsValues = lastEditIndex >= 0
-  const hasApplyCommand = templates.includes('apply')
-  if (editsValues && !hasApplyCommand && mayChange) {
-    // Commands that follow an edit of the values prepare the cluster for it, so the values are applied after
-    // them.
-    const stepsAfterEdit = expandedSteps.slice(lastEditIndex + 1).flat()
-    const hasCommandsAfterEdit = stepsAfterEdit.some(({ commands }) => commands.length > 0)
-    expandedSteps.splice(hasCommandsAfterEdit ? expandedSteps.length : lastEditIndex + 1, 0, applySteps)
-  }
+/**
+ * Turns all steps into instructions. If a step of a proven cause edits the values and no step applies them,
+ * the instructions for that are added.
+ */
+function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
+  const applyInstructions = buildApplyInstructions(repairContext)
+  const expand = (step: RepairStep): readonly Instruction[] =>
+    expandStep(step, applyInstructions, repairContext)
+  const hasUnappliedEdit = steps.some(editsValues) && !steps.some(appliesValues)
+  if (!hasUnappliedEdit || !repairContext.mayChange) return steps.flatMap(expand)
 
-  const allSteps = [...insertVersionLookup(expandedSteps.flat(), commandContext)]
-  if (needsPause && operations.pauseAndResume) {
-    allSteps.unshift(convertToolStep(operations.pauseAndResume.pause(installer)))
-    // Applying the values resumes the tool as well.
-    if (!hasApplyCommand && !editsValues)
-      allSteps.push(convertToolStep(operations.pauseAndResume.resume(installer)))
+  const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
+  const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
+  const laterInstructions = steps.slice(indexAfterLastEdit).flatMap(expand)
+  // Commands that follow the edit prepare the cluster for the new values, so they must run first.
+  const hasPreparingCommands = laterInstructions.some(({ commands }) => commands.length > 0)
+  if (hasPreparingCommands) return [...instructionsUpToEdit, ...laterInstructions, ...applyInstructions]
+  return [...instructionsUpToEdit, ...applyInstructions, ...laterInstructions]
+}
+
+function editsValues(step: RepairStep): boolean {
+  return step.changesValues === true
+}
+
+function appliesValues({ commands = [] }: RepairStep): boolean {
+  return commands.includes(applyValuesPseudoCommand)
+}
+
+/** Returns the instructions that apply changed values with the user's installer. */
+function buildApplyInstructions(repairContext: RepairContext): readonly Instruction[] {
+  if (shouldOnlyCommit(repairContext)) return [{ text: t`Commit the changed values.`, commands: [] }]
+  const { installer, names, installerOperations, needsGitOpsPause } = repairContext
+  const [file, ...overridingValuesFiles] = repairContext.files
+  const installerSteps = installerOperations.apply({
+    installer,
+    release: { name: names.VC, namespace: names.NS },
+    chart: names.VERSION,
+    file,
+    overridingValuesFiles,
+    isPaused: needsGitOpsPause,
+  })
+  return installerSteps.map(convertInstallerStep)
+}
+
+/**
+ * If the object of Flux or Argo CD is only inferred, commands for it could hit another one. Both tools follow
+ * Git, so a commit is enough, unless they are paused.
+ */
+function shouldOnlyCommit(repairContext: RepairContext): boolean {
+  const { installer, deploymentMode, needsGitOpsPause, installerOperations } = repairContext
+  if (deploymentMode || !isGitOps(installer)) return false
+  const isPaused = needsGitOpsPause && installerOperations.pauseAndResume !== null
+  return !repairContext.isInstallerKnown && !isPaused
+}
+
+/**
+ * Turns one step into instructions. Their commands come from the installer, from a procedure of the runbook,
+ * or from the step's own templates.
+ */
+function expandStep(
+  step: RepairStep,
+  applyInstructions: readonly Instruction[],
+  commandContext: CommandContext,
+): readonly Instruction[] {
+  const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
+  const [firstApplyInstruction, ...laterApplyInstructions] = applyInstructions
+  if (firstApplyInstruction && appliesValues(step)) {
+    const text = isGitOps(commandContext.installer) ? `${stepText} ${firstApplyInstruction.text}` : stepText
+    return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
   }
-  return allSteps.map(printStep)
+  const procedureBlocks = commandContext.mayChange ? buildProcedureOfStep(step, commandContext) : []
+  if (procedureBlocks.length > 0) return convertRunbookBlocks(stepText, procedureBlocks)
+
+  const templates = (step.commands ?? []).flatMap((template) =>
+    repeatPerVolumeClaim(template, commandContext),
+  )
+  const commands = templates.map((template) => adaptCommand(template, commandContext))
+  if (step.runbook === undefined) return [{ text: stepText, commands }]
+  return [{ text: stepText, commands, runbook: step.runbook }]
+}
+
+/**
+ * Repeats a `kubectl patch pvc` command for each volume claim, because all pods of a StatefulSet need the
+ * same size. Other templates stay as they are.
+ */
+function repeatPerVolumeClaim(template: string, { names }: CommandContext): readonly string[] {
+  if (!template.startsWith('kubectl patch pvc/$PVC ')) return [template]
+  return names.volumeClaims.map((claimName) => template.replace('$PVC', claimName))
+}
+
+/** Makes one instruction of each command in a runbook and the texts before it. Tables are left out. */
+function convertRunbookBlocks(introduction: string, blocks: readonly RunbookBlock[]): readonly Instruction[] {
+  const instructions: Instruction[] = []
+  let pendingTexts = [introduction]
+  for (const block of blocks) {
+    if (block.kind === 'command') {
+      if (block.note !== undefined) pendingTexts.push(block.note)
+      instructions.push({ text: joinSentences(pendingTexts), commands: [block] })
+      pendingTexts = []
+    } else if (block.kind === 'list') {
+      pendingTexts.push(...block.items)
+    } else if (block.kind !== 'table') {
+      pendingTexts.push(block.text)
+    }
+  }
+  if (pendingTexts.length > 0) instructions.push({ text: joinSentences(pendingTexts), commands: [] })
+  return instructions
+}
+
+/**
+ * A repair must not change the chart version, so an unknown version is looked up before the first command
+ * that needs it.
+ */
+function insertVersionLookup(
+  instructions: readonly Instruction[],
+  commandContext: CommandContext,
+): readonly Instruction[] {
+  const upgradeIndex = instructions.findIndex(({ commands }) => commands.some(installsChart))
+  // A wrapper chart is the user's own chart, which has vCluster as a dependency.
+  const isWrapperChart = commandContext.installer.wrapper !== undefined
+  if (upgradeIndex < 0 || hasKnownChartVersion(commandContext.names) || isWrapperChart) return instructions
+  // Source for Docker: loft-sh/vcluster cmd/vcluster/cmd/version.go.
+  const lookupTemplate =
+    commandContext.deploymentMode === 'docker'
+      ? `docker exec vcluster.cp.$VC ${standaloneDataFolder}/bin/vcluster version`
+      : 'helm history $VC --namespace=$NS'
+  const lookup = {
+    text: t`Look up the deployed version, and use it for VERSION in the next step.`,
+    commands: [adaptCommand(lookupTemplate, commandContext)],
+  }
+  return [...instructions.slice(0, upgradeIndex), lookup, ...instructions.slice(upgradeIndex)]
+}
+
+function installsChart({ programCalls }: PrintedCommand): boolean {
+  return programCalls.some((call) => matchesProgramCall(call, 'helm upgrade', 'vcluster create'))
+}
+
+/** Pauses Flux or Argo CD before the instructions if it would undo one of them, and resumes it at the end. */
+function wrapInGitOpsPause(
+  instructions: readonly Instruction[],
+  steps: readonly RepairStep[],
+  { needsGitOpsPause, installerOperations, installer }: RepairContext,
+): readonly Instruction[] {
+  const { pauseAndResume } = installerOperations
+  if (!needsGitOpsPause || !pauseAndResume) return instructions
+  const pause = convertInstallerStep(pauseAndResume.pause(installer))
+  const isResumedByApplyingValues = steps.some(appliesValues) || steps.some(editsValues)
+  if (isResumedByApplyingValues) return [pause, ...instructions]
+  return [pause, ...instructions, convertInstallerStep(pauseAndResume.resume(installer))]
+}
+
+function convertInstallerStep({ text, commands, note }: InstallerStep): Instruction {
+  return { text: note === undefined ? text : `${endSentence(text)} ${note}`, commands }
+}
+
+function printInstruction({ commands, ...textAndRunbook }: Instruction): PrintedRepairStep {
+  return {
+    ...textAndRunbook,
+    commands: commands.map(({ text }) => text),
+    changes: commands.some(changesCluster),
+  }
+}
+
+function joinSentences(texts: readonly string[]): string {
+  return texts.map(endSentence).join(' ')
+}
+
+function endSentence(text: string): string {
+  return sentenceEndPattern.test(text) ? text : `${text}.`
 }

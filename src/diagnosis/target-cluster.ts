@@ -1,166 +1,162 @@
 import type { InstallerDetails } from '../core/config.ts'
-import { installerTraitsById } from '../core/tool-names.ts'
-import type { InstallerId } from '../core/index.ts'
+import type { JsonObject } from '../core/text/json.ts'
 import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
 import type { ProblemDetails } from './causes/problem-details.ts'
+import type { ObservedProblem, OutputWithClusters } from './causes/problems.ts'
 import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
-import type { OutputWithClusters } from './causes/problems.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
+import { identifyInstaller } from './identify-installer.ts'
 import type { DiagnosisInput } from './question.ts'
-import { keepIfValidWord } from './command-words.ts'
+import { unknownNameWords } from './template-words.ts'
 
-/**
- * Which virtual cluster a problem belongs to, and whether the user's file and options refer to the same one.
- */
+// Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
+// the user asks about. The "subject" is the object that the error is about.
+
 export interface DiagnosedCluster {
+  /** Null if the cluster is unknown, or the subject belongs to none. */
   readonly cluster: VirtualCluster | null
   /** The namespace on the host cluster. */
   readonly namespace: string | undefined
-  /** The object does not belong to vCluster. */
+  /** The subject is proven not to belong to any virtual cluster. */
   readonly isOther: boolean
-  /** The pasted output is about another cluster than the user's file or options. */
+  /** The pasted output is about another cluster than the user's values file or command-line options. */
   readonly isConflict: boolean
   /**
-   * Commands can name their target: the cluster is known, or the output names no object at all, so
-   * placeholders such as NAME are used.
+   * Printed commands cannot hit a wrong cluster: either its name is known, or they have only words such as
+   * NAME for the user to replace.
    */
   readonly isNamed: boolean
-  /** The cluster uses embedded etcd. */
   readonly isEmbedded: boolean
-  /** The kubectl context of the command whose output shows the problem, if the pasted text has one. */
+  /** The kubectl context of the command whose output shows the error, if the pasted text has one. */
   readonly context: string | undefined
   readonly installer: InstallerDetails
 }
 
-const embeddedEtcd = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
+/** The names from the user's values file or command-line options. Each may be missing. */
+type RequestedRelease = NonNullable<DiagnosisInput['release']>
 
-/** Helm 4 names a rejected object with its namespace. */
-const appliedObjectPattern = /(?:for|applying) object ([a-z\d-]+)\//
+const embeddedEtcdPath = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
 
-/**
- * Works out which virtual cluster a problem in the pasted output belongs to, and how that cluster was
- * installed.
- */
+/** Matches `applying object team-a/`, with which Helm 4 names the namespace of a rejected object. */
+const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\//
+
 export function identifyDiagnosedCluster(
   { problem, nearbyText }: ProblemDetails,
-  { evidence, knownClusters, clustersNamedInText }: OutputWithClusters,
-  question: DiagnosisInput,
+  parsedOutput: OutputWithClusters,
+  input: DiagnosisInput,
 ): DiagnosedCluster {
-  const { subject, logSources } = problem
-  const { release = {}, values } = question
-
-  // `release` has the names from the user's file or options. The other names come from the pasted text, in
-  // which `subject` is the object that the error is about.
-  const isOther = subject.role === 'other'
-  const onlyCluster = knownClusters.size === 1 ? [...knownClusters.values()][0] : undefined
-  const mayAssumeOnlyCluster =
-    subject.name === undefined || subject.isInsideVirtualCluster || subject.kind === 'node'
-  const namedCluster =
-    subject.cluster ??
-    clustersNamedInText.get(subject.name ?? '') ??
-    (mayAssumeOnlyCluster ? onlyCluster : undefined)
-  const cluster = isOther ? null : (namedCluster ?? null)
-  // Find its namespace on the host cluster. A tenant's object is in a namespace of the virtual cluster
-  // instead.
-  const isClusterOfFile = release.name !== undefined && cluster?.name === release.name
-  const namespaceOfFile = isClusterOfFile || release.name === undefined ? release.namespace : undefined
-  const mentionedNamespace =
-    subject.namespace ?? appliedObjectPattern.exec(evidence.faultCandidateLines[problem.lineIndex] ?? '')?.[1]
-  const namespace = subject.isInsideVirtualCluster
-    ? cluster?.namespace
-    : (mentionedNamespace ?? cluster?.namespace)
-  // Compare it with the cluster of the user's file.
-  const isInOtherNamespace =
-    cluster?.namespace !== undefined &&
-    release.namespace !== undefined &&
-    cluster.namespace !== release.namespace
-  const hasUnknownOwner = !cluster && subject.name !== undefined && subject.role === 'unknown'
-  const differsFromFile = isInOtherNamespace || hasUnknownOwner || (cluster !== null && !isClusterOfFile)
-  const namesNoObject =
-    subject.name === undefined &&
-    release.name === undefined &&
-    !evidence.objects.some(({ kind }) => kind === 'pod')
+  const { evidence } = parsedOutput
+  const { subject } = problem
+  const requestedRelease = input.release ?? {}
+  const isOutsideVcluster = subject.role === 'other'
+  const cluster = isOutsideVcluster ? null : findClusterOfSubject(subject, parsedOutput)
+  const namespace =
+    findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
   return {
     cluster,
-    namespace: namespace ?? namespaceOfFile,
-    isOther,
-    isConflict: !isOther && release.name !== undefined && differsFromFile,
-    isNamed: cluster !== null || namesNoObject,
-    isEmbedded: values
-      ? getAtPath(values, embeddedEtcd) === true
-      : subject.role === 'control-plane' && logSources.has('etcd'),
+    namespace,
+    isOther: isOutsideVcluster,
+    isConflict: !isOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
+    isNamed: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
+    isEmbedded: usesEmbeddedEtcd(problem, input.values),
     context: evidence.findSection(problem.lineIndex).command?.kubeContext,
-    installer: identifyInstaller(question, evidence, nearbyText, {
-      name: cluster?.name ?? 'NAME',
-      namespace: namespace ?? namespaceOfFile ?? 'NAMESPACE',
+    installer: identifyInstaller({
+      statedInstaller: input.installer,
+      pastedObjects: evidence.objects,
+      textAroundError: nearbyText,
+      release: {
+        name: cluster?.name ?? unknownNameWords.name,
+        namespace: namespace ?? unknownNameWords.namespace,
+      },
     }),
   }
 }
 
-/** Guesses the installing tool from the pasted output; Helm unless it mentions Flux or Argo CD. */
-function guessTool(text: string): InstallerId {
-  if (/HelmRelease|helm-controller|Helm (?:install|upgrade) failed for release|\bflux /.test(text))
-    return 'flux'
-  return /argocd app |argoproj\.io|SYNC STATUS|ComparisonError|Manifest generation error/.test(text)
-    ? 'argo-cd'
-    : 'helm'
-}
-
-const objectKinds: Partial<Record<InstallerId, string>> = {
-  flux: 'helmrelease',
-  'argo-cd': 'application',
+/**
+ * Checks whether the pasted command used a kubectl context that `vcluster connect` creates. Commands for the
+ * host cluster then need another context.
+ */
+export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): boolean {
+  return vclusterConnectContextPattern.test(diagnosedCluster.context ?? '')
 }
 
 /**
- * Returns the installer to name in commands. Its object's name comes from the user's file or options, else
- * the pasted output, else the release.
+ * Returns the cluster that the subject belongs to or has the name of, else the only known cluster if that is
+ * safe to assume.
  */
-function identifyInstaller(
-  { installer }: DiagnosisInput,
-  { objects }: ParsedOutput,
-  text: string,
-  release: Pick<InstallerDetails, 'name' | 'namespace'>,
-): InstallerDetails {
-  // `installs` is the release that an Argo CD Application in the text installs.
-  const applications = objects.filter(({ installedRelease }) => installedRelease?.name === release.name)
-  const tool = installer?.tool ?? (applications.length > 0 ? 'argo-cd' : guessTool(text))
-  const matchingObjects = objects.filter(
-    ({ kind, name, installedRelease }) =>
-      kind === objectKinds[tool] &&
-      (installedRelease ? installedRelease.name === release.name : name.includes(release.name)),
+function findClusterOfSubject(
+  subject: ObjectOfLine,
+  { knownClusters, clustersNamedInText }: OutputWithClusters,
+): VirtualCluster | null {
+  const provenCluster = subject.cluster ?? clustersNamedInText.get(subject.name ?? '')
+  if (provenCluster) return provenCluster
+  // A named object on the host cluster may belong to anything else there. Nodes are the exception, because
+  // all pods share them.
+  const isNamedHostObject =
+    subject.name !== undefined && !subject.isInsideVirtualCluster && subject.kind !== 'node'
+  if (isNamedHostObject || knownClusters.size !== 1) return null
+  const [onlyCluster] = knownClusters.values()
+  return onlyCluster ?? null
+}
+
+/** Returns the namespace on the host cluster, as far as the pasted output shows it. */
+function findNamespaceInOutput(
+  { subject, lineIndex }: ObservedProblem,
+  cluster: VirtualCluster | null,
+  evidence: ParsedOutput,
+): string | undefined {
+  // A message from inside a virtual cluster names one of its own namespaces, which the host cluster does not
+  // have.
+  if (subject.isInsideVirtualCluster) return cluster?.namespace
+  const errorLine = evidence.faultCandidateLines[lineIndex] ?? ''
+  return (
+    subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
   )
-  const installerObject = matchingObjects.length === 1 ? matchingObjects[0] : undefined
-  // If only the pasted output mentions the tool, even its usual namespace, such as `argocd`, would be a
-  // guess, so a placeholder is used.
-  const { objectNamespace } = installerTraitsById[tool]
-  const toolNamespace = installer ? objectNamespace : objectNamespace && 'NAMESPACE'
-  const namespace = toolNamespace ?? release.namespace
-  return {
-    tool,
-    name: keepIfValidWord('name', installer?.name ?? installerObject?.name ?? release.name) ?? 'NAME',
-    namespace:
-      keepIfValidWord('namespace', installer?.namespace ?? installerObject?.namespace ?? namespace) ??
-      'NAMESPACE',
-    ...(installer?.isRendered && { isRendered: true }),
-    ...(installer?.areInputsKnown !== undefined && { areInputsKnown: installer.areInputsKnown }),
-    ...(installer?.timeoutMinutes !== undefined && { timeoutMinutes: installer.timeoutMinutes }),
-    ...(installer?.owners && {
-      owners: installer.owners.map((owner) => ({
-        kind: owner.kind,
-        name: keepIfValidWord('name', owner.name) ?? 'NAME',
-        namespace: keepIfValidWord('namespace', owner.namespace) ?? 'NAMESPACE',
-      })),
-    }),
-    ...(installer?.wrapper !== undefined && { wrapper: installer.wrapper }),
-    ...(installer?.storageNamespace !== undefined && {
-      storageNamespace: keepIfValidWord('namespace', installer.storageNamespace) ?? 'NAMESPACE',
-    }),
-  }
 }
 
 /**
- * Checks whether the output is from a virtual cluster, so that commands for the host cluster need another
- * context.
+ * Returns the namespace that the user has stated, unless the user has stated it for a release of another
+ * name.
  */
-export const isOutputOfVirtualCluster = ({ context }: DiagnosedCluster): boolean =>
-  vclusterConnectContextPattern.test(context ?? '')
+function findRequestedNamespace(
+  cluster: VirtualCluster | null,
+  requestedRelease: RequestedRelease,
+): string | undefined {
+  const isForThisCluster = requestedRelease.name === undefined || requestedRelease.name === cluster?.name
+  return isForThisCluster ? requestedRelease.namespace : undefined
+}
+
+function differsFromRequestedRelease(
+  cluster: VirtualCluster | null,
+  subject: ObjectOfLine,
+  requestedRelease: RequestedRelease,
+): boolean {
+  if (requestedRelease.name === undefined) return false
+  if (cluster === null) {
+    const isNamedObjectOfUnknownOrigin = subject.name !== undefined && subject.role === 'unknown'
+    return isNamedObjectOfUnknownOrigin
+  }
+  if (cluster.name !== requestedRelease.name) return true
+  const areBothNamespacesKnown = cluster.namespace !== undefined && requestedRelease.namespace !== undefined
+  return areBothNamespacesKnown && cluster.namespace !== requestedRelease.namespace
+}
+
+/**
+ * Checks that neither the error, nor the user, nor a pasted pod supplies a name that could get into a
+ * command.
+ */
+function hasNoNamesForCommands(
+  subject: ObjectOfLine,
+  requestedRelease: RequestedRelease,
+  { objects }: ParsedOutput,
+): boolean {
+  if (subject.name !== undefined || requestedRelease.name !== undefined) return false
+  return !objects.some(({ kind }) => kind === 'pod')
+}
+
+/** Without values, a message of etcd in the log of the control plane shows that etcd is embedded. */
+function usesEmbeddedEtcd({ subject, logSources }: ObservedProblem, values: JsonObject | null): boolean {
+  if (values) return getAtPath(values, embeddedEtcdPath) === true
+  return subject.role === 'control-plane' && logSources.has('etcd')
+}

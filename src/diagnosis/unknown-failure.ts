@@ -4,10 +4,10 @@ import type { ParsedOutput } from './evidence/evidence.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
-import { findDescribedSymptoms } from './choices.ts'
+import { findDescribedSymptoms, type SymptomChoice } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
-import type { SeenSymptom, InconclusiveDiagnosis } from './diagnosis.ts'
-import { maskSecrets, maskEscapedYaml } from './excerpt.ts'
+import type { SeenSymptom, InconclusiveDiagnosis, UnknownMessage } from './diagnosis.ts'
+import { maskSecrets, maskEscapedYaml } from './mask-secrets.ts'
 import { extractInnermostMessage } from './causes/failures.ts'
 import { describeOrigin, findVclusterMessage, type KnownMessage } from './causes/known-messages.ts'
 import { suggestNextCommand } from './next-output.ts'
@@ -17,40 +17,19 @@ import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from '
 import { identifyLogSource } from './evidence/log-sources.ts'
 import { findObjectOfLine } from './evidence/subject.ts'
 
-// The diagnosis for pasted text in which no known symptom explains the failure, or which shows no failure at
-// all.
+// Builds the diagnosis for pasted text in which no known symptom explains the failure, or which shows no
+// failure at all. It still tells the user which program wrote the error, which setting may be involved, and
+// which command to run next.
 
-/** A failure that no symptom explains. */
+/** A line that reports a fault, but matches no known symptom. */
 export interface UnknownFailure {
   readonly line: number
   readonly message: string
-  /** The matching message in vCluster's source code; null if another program wrote it. */
+  /** The matching message in vCluster's source code; null if another program wrote the line. */
   readonly known: KnownMessage | null
 }
 
-/** Returns the failure in a line, or else the first object that is not ready; null if there is none. */
-export function readFailure(
-  line: number | null,
-  { parsedOutput, referenceData }: ParsedDiagnosisInput,
-): UnknownFailure | null {
-  const { faultCandidateLines, objects } = parsedOutput.evidence
-  if (line !== null) {
-    const message = extractInnermostMessage(maskEscapedYaml(faultCandidateLines[line] ?? ''))
-    // Velero's S3 plugin has the same messages as vCluster, but sends them through gRPC.
-    const isOfVelero = /desc = error (?:get|put)ting object /.test(message)
-    return {
-      line,
-      message,
-      known: isOfVelero ? null : findVclusterMessage(message, referenceData.knownMessages),
-    }
-  }
-  const object = objects.find((candidate) => candidate.isReady === false)
-  return object
-    ? { line: object.lineIndex, message: (faultCandidateLines[object.lineIndex] ?? '').trim(), known: null }
-    : null
-}
-
-const logSourceNames: Readonly<Partial<Record<LogSource, string>>> = {
+const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
   'argo-cd': 'Argo CD',
   cli: 'vCluster CLI',
   coredns: 'CoreDNS',
@@ -64,62 +43,63 @@ const logSourceNames: Readonly<Partial<Record<LogSource, string>>> = {
 }
 
 /**
- * Describes a failure without a known cause: its message, who wrote it, the setting that it names, and the
- * command to run next.
+ * Velero's S3 plugin has the same messages as vCluster, but sends them through gRPC, which puts `desc = `
+ * before them.
  */
+const veleroErrorPattern = /desc = error (?:get|put)ting object /
+/** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
+const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
+/** Matches a chain of errors (`a: b: c`), a file path, or a Go file. */
+const programOutputPattern = /: .*: |\S\/\S+\/|\.go\b/
+/**
+ * Matches a question mark at the end of a line, or a personal pronoun or question word in English or German.
+ */
+const personalWordingPattern =
+  /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
+
+/**
+ * Returns the failure in a line. Without a line, it returns the first object that is not ready, or null if
+ * there is none.
+ */
+export function readFailure(
+  lineIndex: number | null,
+  { parsedOutput: { evidence }, referenceData }: ParsedDiagnosisInput,
+): UnknownFailure | null {
+  if (lineIndex === null) return readFirstUnreadyObject(evidence)
+  const message = extractInnermostMessage(maskEscapedYaml(evidence.faultCandidateLines[lineIndex] ?? ''))
+  const isFromVelero = veleroErrorPattern.test(message)
+  const vclusterMessage = isFromVelero ? null : findVclusterMessage(message, referenceData.knownMessages)
+  return { line: lineIndex, message, known: vclusterMessage }
+}
+
 export function describeUnknownFailure(
-  { line, message, known: knownMessage }: UnknownFailure,
+  failure: UnknownFailure,
   otherSymptoms: readonly SeenSymptom[],
-  { input, parsedOutput, referenceData }: ParsedDiagnosisInput,
+  parsedInput: ParsedDiagnosisInput,
 ): InconclusiveDiagnosis {
-  const { evidence } = parsedOutput
-  if (!knownMessage && isProse(evidence))
-    return buildInconclusiveDiagnosis({ input, parsedOutput, referenceData })
-  const subject = findObjectOfLine(line, evidence, parsedOutput.knownClusters)
-  const { name } = subject.cluster ?? {}
+  const { input, parsedOutput } = parsedInput
+  const { evidence, knownClusters } = parsedOutput
+  if (!failure.known && isWrittenByPerson(evidence)) return buildInconclusiveDiagnosis(parsedInput)
+  const faultyObject = findObjectOfLine(failure.line, evidence, knownClusters)
+  const nameInText = faultyObject.cluster?.name
   const requestedName = input.release?.name
-  const isOther = name !== undefined && requestedName !== undefined && requestedName !== name
-  const logSource = identifyLogSource(evidence.faultCandidateLines[line] ?? '', evidence.findSection(line))
+  const isOtherCluster =
+    nameInText !== undefined && requestedName !== undefined && requestedName !== nameInText
   return {
     kind: 'unknown',
     recognizedMessage: null,
-    message: {
-      text: maskSecrets(message),
-      line: (evidence.originalLineIndexes[line] ?? 0) + 1,
-      from: knownMessage ? describeOrigin(knownMessage) : (logSourceNames[logSource] ?? null),
-    },
-    setting: findRelatedSetting(message, knownMessage, isOther, { input, parsedOutput, referenceData }),
+    message: quoteFailure(failure, evidence),
+    setting: findRelatedSetting(failure, parsedInput, { isOtherCluster }),
     reason: null,
-    next: suggestNextCommand(parsedOutput, subject, line),
-    choices: suggestChoices(input, parsedOutput),
+    next: suggestNextCommand(parsedOutput, faultyObject, failure.line),
+    choices: suggestSymptomChoices(input, parsedOutput),
     state: summariseClusterState(parsedOutput),
     also: otherSymptoms,
-    otherClusterNote: isOther ? describeConflict(name, input) : null,
+    otherClusterNote: isOtherCluster ? describeConflict(nameInText, input) : null,
   }
 }
 
-/**
- * Returns the setting that a message names, else the one whose value has an address or name from it, else
- * that of the part of vCluster that wrote it.
- */
-function findRelatedSetting(
-  message: string,
-  knownMessage: KnownMessage | null,
-  isOtherCluster: boolean,
-  { input: { values, release }, referenceData }: ParsedDiagnosisInput,
-): SettingAtFault | null {
-  const namedPath = findSettingInMessage(message, referenceData.findSettingVersions)
-  const mentionedSetting =
-    values && !isOtherCluster && !(namedPath && referenceData.findSettingVersions(namedPath))
-      ? findMentionedSetting(message, values, [release?.name, release?.namespace])
-      : null
-  const path = namedPath ?? knownMessage?.setting?.split('.')
-  return (
-    mentionedSetting ?? (path ? buildSettingAtFault(path, values, referenceData.findSettingVersions) : null)
-  )
-}
-
-/** Returns the answer to a text that proves nothing. */
+/** Returns the diagnosis of a text that proves nothing. */
 export function buildInconclusiveDiagnosis({
   input,
   parsedOutput,
@@ -129,40 +109,87 @@ export function buildInconclusiveDiagnosis({
     recognizedMessage: null,
     message: null,
     setting: null,
-    reason: isProse(parsedOutput.evidence)
+    reason: isWrittenByPerson(parsedOutput.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
     next: suggestNextCommand(parsedOutput),
-    choices: suggestChoices(input, parsedOutput),
+    choices: suggestSymptomChoices(input, parsedOutput),
     state: [],
     also: [],
     otherClusterNote: null,
   }
 }
 
-const suggestChoices = ({ release }: DiagnosisInput, { evidence, deploymentMode }: OutputWithClusters) =>
-  isPlainText(evidence)
-    ? findDescribedSymptoms(evidence.faultCandidateLines.join(' '), release, deploymentMode)
-    : []
+function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput): UnknownFailure | null {
+  const unreadyObject = objects.find(({ isReady }) => isReady === false)
+  if (!unreadyObject) return null
+  const { lineIndex } = unreadyObject
+  return { line: lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), known: null }
+}
 
-/** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
-const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
-/** Matches a chain of errors (`a: b: c`), a path, or a Go file. */
-const outputPattern = /: .*: |\S\/\S+\/|\.go\b/
+function quoteFailure(failure: UnknownFailure, evidence: ParsedOutput): UnknownMessage {
+  const lineNumber = (evidence.originalLineIndexes[failure.line] ?? 0) + 1
+  return { text: maskSecrets(failure.message), line: lineNumber, from: findProgramName(failure, evidence) }
+}
 
-/** Checks whether the text has only words, and nothing that is typical of a program's output. */
-const isPlainText = ({ faultCandidateLines, rowObjectsByLine, objects }: ParsedOutput): boolean =>
-  rowObjectsByLine.size === 0 &&
-  objects.length === 0 &&
-  faultCandidateLines.every(
-    (line) => line.trim() === '' || (sentencePattern.test(line) && !outputPattern.test(line)),
+/** Names the part of vCluster or the other program that wrote the failure; null if that is unknown. */
+function findProgramName(failure: UnknownFailure, evidence: ParsedOutput): string | null {
+  if (failure.known) return describeOrigin(failure.known)
+  const line = evidence.faultCandidateLines[failure.line] ?? ''
+  const logSource = identifyLogSource(line, evidence.findSection(failure.line))
+  return programNamesByLogSource[logSource] ?? null
+}
+
+/**
+ * Returns the setting that is most likely involved in a failure. The candidates are tried from the most to
+ * the least certain.
+ */
+function findRelatedSetting(
+  failure: UnknownFailure,
+  { input: { values, release }, referenceData: { findSettingVersions } }: ParsedDiagnosisInput,
+  { isOtherCluster }: { readonly isOtherCluster: boolean },
+): SettingAtFault | null {
+  // 1. The message has the path of a setting that exists in some chart version.
+  const pathInMessage = findSettingInMessage(failure.message, findSettingVersions)
+  const isPathInAnyChart = pathInMessage !== null && findSettingVersions(pathInMessage) !== null
+  if (isPathInAnyChart) return buildSettingAtFault(pathInMessage, values, findSettingVersions)
+
+  // 2. The message has a name, such as a host name, that is also in the value of a setting.
+  if (values && !isOtherCluster) {
+    const setting = findMentionedSetting(failure.message, values, [release?.name, release?.namespace])
+    if (setting) return setting
+  }
+
+  // 3. The message has an unknown path, or comes from a part of vCluster that has a setting.
+  const path = pathInMessage ?? failure.known?.setting?.split('.')
+  return path ? buildSettingAtFault(path, values, findSettingVersions) : null
+}
+
+/**
+ * If the text may be a person's own description, returns the entries from the list of symptoms that fit it.
+ */
+function suggestSymptomChoices(
+  { release }: DiagnosisInput,
+  { evidence, deploymentMode }: OutputWithClusters,
+): readonly SymptomChoice[] {
+  if (!hasOnlySentences(evidence)) return []
+  return findDescribedSymptoms(evidence.faultCandidateLines.join(' '), release, deploymentMode)
+}
+
+/** Checks whether somebody describes a problem or asks a question. */
+function isWrittenByPerson(evidence: ParsedOutput): boolean {
+  return (
+    hasOnlySentences(evidence) &&
+    evidence.faultCandidateLines.some((line) => personalWordingPattern.test(line))
   )
+}
 
-/** Checks whether somebody describes a problem or asks a question, in English or German. */
-const isProse = (evidence: ParsedOutput): boolean =>
-  isPlainText(evidence) &&
-  evidence.faultCandidateLines.some((line) =>
-    /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i.test(
-      line,
-    ),
-  )
+/** Checks that the text has no table, no Kubernetes object, and no other sign of a program's output. */
+function hasOnlySentences({ faultCandidateLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
+  if (rowObjectsByLine.size > 0 || objects.length > 0) return false
+  return faultCandidateLines.every((line) => line.trim() === '' || isSentence(line))
+}
+
+function isSentence(line: string): boolean {
+  return sentencePattern.test(line) && !programOutputPattern.test(line)
+}

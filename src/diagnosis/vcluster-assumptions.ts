@@ -1,32 +1,41 @@
-import type { Cause } from './symptoms/symptom.ts'
+import { combineAlternatives } from './regexp-parts.ts'
+import type { Cause, RepairStep } from './symptoms/symptom.ts'
+import { applyValuesPseudoCommand, releaseNamePlaceholderPattern } from './template-words.ts'
 
-// Many messages could come from any Kubernetes cluster. This file detects advice that assumes a virtual
-// cluster, so that a diagnosis can mark it as conditional.
+// Many error messages could come from any Kubernetes cluster. This file detects advice in the symptom tables
+// that assumes a virtual cluster, so that a diagnosis can mark it as conditional.
 
-/** Words and settings that apply only to a virtual cluster. */
-const vclusterWords =
-  /control plane|virtual cluster|vCluster|host (?:cluster|namespace)|tenant|[Tt]he values\b|\b(?:controlPlane|exportKubeConfig|sync|policies|rbac|experimental|privateNodes|integrations)\.\w/
+const vclusterTermPattern = combineAlternatives([
+  // These words make sense only with a virtual cluster.
+  /control plane|virtual cluster|vCluster|host (?:cluster|namespace)|tenant|[Tt]he values\b/,
+  // This is the start of a setting, such as `sync.toHost`.
+  /\b(?:controlPlane|exportKubeConfig|sync|policies|rbac|experimental|privateNodes|integrations)\.\w/,
+])
 
-/** Matches "For a virtual cluster" and the text after it, up to a double quote. */
-const conditionalSentence = /[Ff]or a virtual cluster[^"]*/g
-
-/**
- * Checks whether a text takes a virtual cluster for granted. A sentence that starts with "For a virtual
- * cluster" does not.
- */
-export const assumesVcluster = (text: string): boolean =>
-  vclusterWords.test(text.replaceAll(conditionalSentence, ''))
+/** Matches "For a virtual cluster" and all that follows it, up to a double quote or the end of the text. */
+const conditionalPartPattern = /[Ff]or a virtual cluster[^"]*/g
 
 /**
- * Checks whether a cause speaks of a virtual cluster (`$VC` is its release name), or its steps change the
- * values.
+ * Checks whether a cause needs a release name or a values file, or any of its texts speaks of a virtual
+ * cluster.
  */
-export const isAboutVcluster = ({ title, relatedSettings = [], checkCommand, steps = [] }: Cause): boolean =>
-  /\$VC\b/.test(checkCommand) ||
-  steps.some(({ changesValues = false, commands = [] }) => changesValues || commands.includes('apply')) ||
-  [
-    title,
-    checkCommand,
-    ...relatedSettings,
-    ...steps.flatMap(({ text, commands = [] }) => [text, ...commands]),
-  ].some(assumesVcluster)
+export function isAboutVcluster({ title, relatedSettings = [], checkCommand, steps = [] }: Cause): boolean {
+  if (releaseNamePlaceholderPattern.test(checkCommand)) return true
+  if (steps.some(editsOrAppliesValues)) return true
+  const textsOfSteps = steps.flatMap(({ text, commands = [] }) => [text, ...commands])
+  const allTexts = [title, checkCommand, ...relatedSettings, ...textsOfSteps]
+  return allTexts.some(assumesVcluster)
+}
+
+/**
+ * Checks whether a text speaks of a virtual cluster. The part after "For a virtual cluster" does not count,
+ * because it is already conditional.
+ */
+export function assumesVcluster(text: string): boolean {
+  const unconditionalText = text.replaceAll(conditionalPartPattern, '')
+  return vclusterTermPattern.test(unconditionalText)
+}
+
+function editsOrAppliesValues({ changesValues = false, commands = [] }: RepairStep): boolean {
+  return changesValues || commands.includes(applyValuesPseudoCommand)
+}

@@ -1,132 +1,161 @@
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
-import type { Cause, RepairStep } from './symptoms/symptom.ts'
+import type { Cause, RepairStep, SettingCondition } from './symptoms/symptom.ts'
 import { type LikelyCause, createFallbackCause } from './causes/likely-causes.ts'
 import type { ObservedProblem } from './causes/problems.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
+import { combineAlternatives } from './regexp-parts.ts'
+import { releaseNamePlaceholderPattern, showLogPseudoCommand } from './template-words.ts'
 
-// The symptom tables assume a host cluster. This file adapts their causes and commands to the deployment
-// modes that have none: Standalone and the Docker driver. In commands, `$VC` and `$NS` are the release and
-// its namespace, and the pseudo-command `log` reads the log of the control plane.
+// The symptom tables, which list the causes of known errors, assume a host cluster. This file adapts the
+// causes and their command templates to the deployment modes that have none: Standalone and the Docker
+// driver. In a template, `$VC` is the release name and `$NS` its namespace.
 
-/**
- * Checks whether an error is about a pod. Without a host cluster, that must be a workload, because the
- * control plane has no pod.
- */
-export const isHostlessWorkload = ({ name, kind }: Partial<ObjectOfLine>): boolean =>
-  name !== undefined && kind === 'pod'
-
-/**
- * Terms and settings that only apply with a host cluster. The replica count is excluded: it is checked at
- * startup in every mode.
- */
-const hostWords =
-  /[Hh]ost(?:'s| cluster| namespace)|\b[Hh]elm\b|\bchart\b|\brelease\b|\bsync(?:ed|er)?\b|Argo CD|Flux|\$(?:ETCD|MEMBER|STS|PVC|VC-)|controlPlane\.(?:statefulSet(?!\.highAvailability)|service|ingress)|etcd\.deploy|exportKubeConfig|policies\.|rbac\./
-
-/** Terms that only apply to workloads if there is no host cluster. */
-const podWords =
-  /\b(?:[Pp]ods?|namespaces?|StatefulSet|claims?|storage class|Ingress|NodePort|Secret)\b|\$(?:POD|NS)\b/
-
-/**
- * Checks whether a text of the symptom tables assumes a host cluster. `hasPod` says that the error is about a
- * workload's pod.
- */
-export const assumesHostCluster = (text: string, hasPod = false): boolean =>
-  hostWords.test(text) || (!hasPod && podWords.test(text))
-
-/**
- * Adapts a command template, or returns null if it needs a host cluster. kubectl reaches the cluster
- * directly, without `vcluster connect`.
- */
-export function adaptCommandToHostless(
-  text: string,
-  deploymentMode: DeploymentMode,
-  hasPod = false,
-): string | null {
-  const [, verb] = /^vcluster (connect|resume) \$VC --driver=helm --namespace=\$NS$/.exec(text) ?? []
-  if (verb !== undefined && deploymentMode === 'docker') return `vcluster ${verb} $VC --driver=docker`
-  const directCommand = text.replace(/^vcluster connect .*? -- /, '')
-  const isOfRelease = /^(?:vcluster (?:connect|resume|platform add)|etcdctl|flux|argocd) |\$VC\b/.test(
-    directCommand,
-  )
-  return isOfRelease || assumesHostCluster(directCommand, hasPod) ? null : directCommand
+/** The circumstances of an error in a virtual cluster without a host cluster. */
+interface ErrorSituation {
+  readonly deploymentMode: DeploymentMode
+  /**
+   * The error is about a pod. That must be a workload, because the control plane has no pod in these modes.
+   */
+  readonly isAboutWorkloadPod: boolean
 }
 
+type EditableCause = { -readonly [Key in keyof Cause]: Cause[Key] }
+
+/** Matches what exists only with a host cluster. */
+const hostClusterTermPattern = combineAlternatives([
+  /[Hh]ost(?:'s| cluster| namespace)|\bsync(?:ed|er)?\b/,
+  /\b[Hh]elm\b|\bchart\b|\brelease\b|Argo CD|Flux/,
+  // These are the placeholders for the pods, StatefulSets and volume claims of the control plane and of etcd.
+  /\$(?:ETCD|MEMBER|STS|PVC|VC-)/,
+  // `highAvailability` is left out, because the control plane checks its replica count in every mode.
+  /controlPlane\.statefulSet(?!\.highAvailability)/,
+  /controlPlane\.(?:service|ingress)|etcd\.deploy|exportKubeConfig|policies\.|rbac\./,
+])
+
 /**
- * Lists the causes that are possible in a deployment mode: those written for it, then the others as far as
- * they need no host cluster. Without any, the log is the next thing to read.
+ * Matches Kubernetes objects. Without a host cluster, only workloads consist of them, and the control plane
+ * does not.
+ */
+const kubernetesObjectPattern =
+  /\b(?:[Pp]ods?|namespaces?|StatefulSet|claims?|storage class|Ingress|NodePort|Secret)\b|\$(?:POD|NS)\b/
+
+/** Matches the templates that also work for the Docker driver, if `--driver` is changed. */
+const helmDriverCommandPattern = /^vcluster (?<verb>connect|resume) \$VC --driver=helm --namespace=\$NS$/
+/** Matches what comes before `kubectl` in `vcluster connect $VC -- kubectl get pods`. */
+const connectPrefixPattern = /^vcluster connect .*? -- /
+/** Matches the commands that manage a release on a host cluster, or its etcd. */
+const releaseManagementPattern = /^(?:vcluster (?:connect|resume|platform add)|etcdctl|flux|argocd) /
+
+/**
+ * Lists the causes that are possible in a deployment mode: first those written for it, then the others as far
+ * as they need no host cluster. The mode is null on a host cluster.
  */
 export function selectCausesForMode(
   deploymentMode: DeploymentMode | null,
   likelyCauses: readonly LikelyCause[],
-  problem: ObservedProblem,
+  { symptom, subject }: ObservedProblem,
 ): readonly LikelyCause[] {
-  const generalCauses = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
-  const { symptom, subject } = problem
-  if (deploymentMode === null || symptom.onlyInDeploymentMode) return generalCauses
-  const hasPod = isHostlessWorkload(subject)
-  // `also` has patterns that confirm a cause, which then must be shown. `of` lists the roles of the objects
-  // to which it applies.
-  const causes = [
-    ...likelyCauses.filter(
-      ({ cause, isShown }) =>
-        cause.onlyInDeploymentModes?.includes(deploymentMode) && (isShown || !cause.supportingPatterns),
-    ),
-    ...generalCauses
-      .filter(({ cause }) => !assumesHostCluster(cause.title, hasPod))
-      .filter(
-        ({ cause: { appliesToRoles } }) =>
-          !hasPod ||
-          !appliesToRoles ||
-          appliesToRoles.some((role) => role !== 'control-plane' && role !== 'etcd'),
-      )
-      .map((likelyCause) => ({
-        ...likelyCause,
-        cause: adaptCause(likelyCause.cause, deploymentMode, hasPod),
-      })),
-  ]
-  return causes.length > 0 || hasPod ? causes : [createFallbackCause(symptom, 'log')]
+  const causesWithoutMode = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
+  // If the symptom occurs in only one mode, its causes were written for that mode, and need no adapting.
+  if (deploymentMode === null || symptom.onlyInDeploymentMode) return causesWithoutMode
+
+  const situation = { deploymentMode, isAboutWorkloadPod: isHostlessWorkload(subject) }
+  const causesOfMode = likelyCauses.filter((likelyCause) => isLikelyCauseOfMode(likelyCause, deploymentMode))
+  const adaptedCauses = causesWithoutMode
+    .filter(({ cause }) => isPossibleWithoutHostCluster(cause, situation))
+    .map((likelyCause) => ({ ...likelyCause, cause: adaptCause(likelyCause.cause, situation) }))
+  const causes = [...causesOfMode, ...adaptedCauses]
+  const shouldAskForLog = causes.length === 0 && !situation.isAboutWorkloadPod
+  return shouldAskForLog ? [createFallbackCause(symptom, showLogPseudoCommand)] : causes
+}
+
+export function isHostlessWorkload({ name, kind }: ObjectOfLine): boolean {
+  return name !== undefined && kind === 'pod'
 }
 
 /**
- * Returns a cause without the check, texts, conditions (`when`, `supportingValues`) and steps that need a
- * host cluster.
+ * Checks whether a text of the symptom tables speaks of something that needs a host cluster. Pods and similar
+ * objects count too, unless the error is about a workload.
  */
-function adaptCause(cause: Cause, deploymentMode: DeploymentMode, hasPod: boolean): Cause {
-  const {
-    checkCommand,
-    outputIfConfirmed,
-    warningText,
-    relatedSettings = [],
-    requiredValues,
-    supportingValues,
-    steps = [],
-    ...rest
-  } = cause
-  const appliesWithoutHost = (text: string | undefined): text is string =>
-    text !== undefined && !assumesHostCluster(text, hasPod)
-  const adaptedCheck = adaptCommandToHostless(checkCommand, deploymentMode, hasPod)
-  const adaptedSteps = steps.map((step): RepairStep | null => {
-    const commands = (step.commands ?? []).map((template) =>
-      adaptCommandToHostless(template, deploymentMode, hasPod),
-    )
-    return appliesWithoutHost(step.text) &&
-      step.etcdMemberProcedure === undefined &&
-      commands.every((command) => command !== null)
-      ? { ...step, commands }
-      : null
-  })
-  // Later steps need the earlier ones, so the steps end before the first one that needs a host cluster. If
-  // the warning `never` does not apply, all steps go, because none is safe without it.
-  const firstUnfitIndex = adaptedSteps.includes(null) ? adaptedSteps.indexOf(null) : adaptedSteps.length
-  const end = warningText === undefined || appliesWithoutHost(warningText) ? firstUnfitIndex : 0
-  return {
-    ...rest,
-    checkCommand: adaptedCheck ?? 'log',
-    ...(adaptedCheck !== null && appliesWithoutHost(outputIfConfirmed) && { outputIfConfirmed }),
-    ...(appliesWithoutHost(warningText) && { warningText }),
-    ...(requiredValues?.every(([path]) => appliesWithoutHost(path)) && { requiredValues }),
-    ...(supportingValues?.every(([path]) => appliesWithoutHost(path)) && { supportingValues }),
-    relatedSettings: relatedSettings.filter(appliesWithoutHost),
-    steps: adaptedSteps.slice(0, end).filter((step) => step !== null),
+export function assumesHostCluster(text: string, situation?: ErrorSituation): boolean {
+  if (hostClusterTermPattern.test(text)) return true
+  return !situation?.isAboutWorkloadPod && kubernetesObjectPattern.test(text)
+}
+
+/** Adapts a command template, or returns null if it needs a host cluster. */
+export function adaptCommandToHostless(template: string, situation: ErrorSituation): string | null {
+  const { verb } = helmDriverCommandPattern.exec(template)?.groups ?? {}
+  if (verb !== undefined && situation.deploymentMode === 'docker')
+    return `vcluster ${verb} $VC --driver=docker`
+  // In these modes, kubectl reaches the cluster directly, without `vcluster connect`.
+  const directTemplate = template.replace(connectPrefixPattern, '')
+  const needsHelmRelease =
+    releaseManagementPattern.test(directTemplate) || releaseNamePlaceholderPattern.test(directTemplate)
+  return needsHelmRelease || assumesHostCluster(directTemplate, situation) ? null : directTemplate
+}
+
+/**
+ * Checks whether a cause was written for this mode. A cause that has typical signs in the pasted text also
+ * needs evidence.
+ */
+function isLikelyCauseOfMode(likelyCause: LikelyCause, deploymentMode: DeploymentMode): boolean {
+  const { onlyInDeploymentModes, supportingPatterns } = likelyCause.cause
+  if (!onlyInDeploymentModes?.includes(deploymentMode)) return false
+  const needsEvidence = supportingPatterns !== undefined
+  return !needsEvidence || likelyCause.isShown
+}
+
+function isPossibleWithoutHostCluster({ title, appliesToRoles }: Cause, situation: ErrorSituation): boolean {
+  if (assumesHostCluster(title, situation)) return false
+  if (!situation.isAboutWorkloadPod || !appliesToRoles) return true
+  const isOnlyForControlPlaneOrEtcd = appliesToRoles.every(
+    (role) => role === 'control-plane' || role === 'etcd',
+  )
+  return !isOnlyForControlPlaneOrEtcd
+}
+
+/**
+ * Returns a cause without the parts that need a host cluster. If its check command needs one, the log is read
+ * instead.
+ */
+function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
+  const { outputIfConfirmed, warningText, requiredValues, supportingValues, ...otherFields } = cause
+  const isApplicable = (text: string): boolean => !assumesHostCluster(text, situation)
+  const isConditionApplicable = ([path]: SettingCondition): boolean => isApplicable(path)
+  const checkCommand = adaptCommandToHostless(cause.checkCommand, situation)
+  const adaptedCause: EditableCause = {
+    ...otherFields,
+    checkCommand: checkCommand ?? showLogPseudoCommand,
+    relatedSettings: (cause.relatedSettings ?? []).filter(isApplicable),
+    steps: adaptSteps(cause, situation),
   }
+  const isCheckKept = checkCommand !== null
+  if (isCheckKept && outputIfConfirmed !== undefined && isApplicable(outputIfConfirmed)) {
+    adaptedCause.outputIfConfirmed = outputIfConfirmed
+  }
+  if (warningText !== undefined && isApplicable(warningText)) adaptedCause.warningText = warningText
+  if (requiredValues?.every(isConditionApplicable)) adaptedCause.requiredValues = requiredValues
+  if (supportingValues?.every(isConditionApplicable)) adaptedCause.supportingValues = supportingValues
+  return adaptedCause
+}
+
+/** Later steps need the earlier ones, so the steps end before the first one that needs a host cluster. */
+function adaptSteps({ steps = [], warningText }: Cause, situation: ErrorSituation): readonly RepairStep[] {
+  // No step is safe without the warning that belongs to it.
+  const isWarningDropped = warningText !== undefined && assumesHostCluster(warningText, situation)
+  if (isWarningDropped) return []
+  const adaptedSteps: RepairStep[] = []
+  for (const step of steps) {
+    const adaptedStep = adaptStep(step, situation)
+    if (adaptedStep === null) break
+    adaptedSteps.push(adaptedStep)
+  }
+  return adaptedSteps
+}
+
+/** Returns null if the step needs a host cluster, as all procedures for etcd members do. */
+function adaptStep(step: RepairStep, situation: ErrorSituation): RepairStep | null {
+  if (step.etcdMemberProcedure !== undefined || assumesHostCluster(step.text, situation)) return null
+  const commands = (step.commands ?? []).map((template) => adaptCommandToHostless(template, situation))
+  return commands.every((command) => command !== null) ? { ...step, commands } : null
 }

@@ -2,45 +2,60 @@ import type { SettingCondition } from '../symptoms/symptom.ts'
 import { type Json, type JsonObject, isEmptyValue } from '../../core/text/json.ts'
 import { getAtPath, splitDottedPath } from '../../core/text/values/tree.ts'
 
-// A cause in the symptom tables can depend on the user's values, through conditions of the form
-// `[path, operator, expected]`. This file evaluates them.
-
-/** The chart's templates read switches that may be `auto` as text, so "false" equals false. */
-const isSame = (value: Json, expected?: Json): boolean =>
-  value === expected || (typeof expected === 'boolean' && value === String(expected))
-
-/** The test for each operator of a condition. */
-const testsByOperator: Readonly<Record<SettingCondition[1], (value: Json, expected?: Json) => boolean>> = {
-  set: (value) => !isEmptyValue(value) && value !== 0 && value !== false,
-  unset: isEmptyValue,
-  is: isSame,
-  not: (value, expected) => !isSame(value, expected),
-  gt: (value, expected) => Number(value) > Number(expected),
-  contains: (value, expected) =>
-    typeof value === 'string' && typeof expected === 'string' && value.includes(expected),
-}
+// A possible cause of an error can depend on the user's values, through conditions such as
+// `['sync.toHost.services.enabled', 'is', false]`. This file evaluates them.
 
 /** Checks whether the values meet all conditions. */
-export const meetsSettingConditions = (
-  conditions: readonly SettingCondition[],
-  values: JsonObject,
-): boolean =>
-  conditions.every(([path, operator, expected]) =>
-    testsByOperator[operator](getAtPath(values, splitDottedPath(path)) ?? null, expected),
-  )
+export function meetsSettingConditions(conditions: readonly SettingCondition[], values: JsonObject): boolean {
+  return conditions.every((condition) => {
+    const [path] = condition
+    return meetsCondition(getAtPath(values, splitDottedPath(path)) ?? null, condition)
+  })
+}
 
 /**
- * Checks whether the values rule a condition out. If the chart's defaults are unknown (`effective` is null),
- * a setting that the values omit decides nothing.
+ * Checks whether the values rule a condition out. `effectiveValues` are the overrides with the chart
+ * defaults, or null if the defaults are unknown.
  */
 export function contradictsValues(
-  [path, operator, expected]: SettingCondition,
-  values: JsonObject,
-  effective: JsonObject | null,
+  condition: SettingCondition,
+  overrides: JsonObject,
+  effectiveValues: JsonObject | null,
 ): boolean {
-  const value = getAtPath(effective ?? values, splitDottedPath(path))
-  if (value === undefined && effective === null) return false
-  // The chart decides whether `auto` is on.
-  if (value === 'auto' && operator === 'is' && expected === true) return false
-  return !testsByOperator[operator](value ?? null, expected)
+  const [path, operator, expectedValue] = condition
+  const value = getAtPath(effectiveValues ?? overrides, splitDottedPath(path))
+  const isValueUnknown = value === undefined && effectiveValues === null
+  if (isValueUnknown) return false
+  // The chart may turn a switch with the value `auto` on.
+  const mustBeOn = operator === 'is' && expectedValue === true
+  if (mustBeOn && value === 'auto') return false
+  return !meetsCondition(value ?? null, condition)
+}
+
+function meetsCondition(value: Json, condition: SettingCondition): boolean {
+  const [, operator, expectedValue] = condition
+  switch (operator) {
+    // 0 and false count as neither `set` nor `unset`.
+    case 'set':
+      return !isEmptyValue(value) && value !== 0 && value !== false
+    case 'unset':
+      return isEmptyValue(value)
+    case 'is':
+      return isSameValue(value, expectedValue)
+    case 'not':
+      return !isSameValue(value, expectedValue)
+    case 'gt':
+      return Number(value) > Number(expectedValue)
+    case 'contains':
+      return typeof value === 'string' && typeof expectedValue === 'string' && value.includes(expectedValue)
+  }
+}
+
+/**
+ * Some switches can be true, false or `auto`. The chart compares them as text, so the string "false" equals
+ * false.
+ */
+function isSameValue(value: Json, expectedValue: Json | undefined): boolean {
+  if (value === expectedValue) return true
+  return typeof expectedValue === 'boolean' && value === String(expectedValue)
 }

@@ -3,21 +3,48 @@ import { t } from '../../i18n/index.ts'
 // Recognises error messages that vCluster itself writes, by comparing a line with the messages in vCluster's
 // source code.
 
-/** Error messages from the same part of vCluster, as `scripts/vcluster-messages.ts` collects them. */
+/**
+ * The piece of vCluster that writes a message. `start-check` is the check of the settings before the control
+ * plane starts.
+ */
+type MessageOrigin = 'start-check' | 'cli' | 'syncer' | 'control-plane'
+
+/** An error message in vCluster's source code. */
+export interface KnownMessage {
+  readonly from: MessageOrigin
+  /**
+   * Narrows the origin down: the command of the CLI, the resources that the syncer syncs, or a feature of the
+   * control plane.
+   */
+  readonly about: string | undefined
+  /** The dotted path of the setting for the synced resources. */
+  readonly setting: string | undefined
+  /** The text, in which `{}` stands for anything that varies: `cannot find namespace {} in {}`. */
+  readonly template: string
+}
+
+/**
+ * The format of `vcluster-messages.json`, in which messages of the same origin are stored together. `parts`
+ * are their templates.
+ */
 export interface MessageGroup {
-  /** `start-check`: the control plane checks its settings before it starts. */
-  readonly from: 'start-check' | 'cli' | 'syncer' | 'control-plane'
-  /** The command of the CLI, the synced resources, or the part of the control plane. */
+  readonly from: MessageOrigin
   readonly about?: string
-  /** The setting of these resources. */
   readonly setting?: string
-  /** The templates of the messages. `{}` stands for a part that varies. */
   readonly parts: readonly string[]
 }
 
-export interface KnownMessage extends Omit<MessageGroup, 'parts'> {
-  readonly template: string
+interface MessageMatch {
+  readonly message: KnownMessage
+  /** The longest piece of the template between two `{}`. */
+  readonly longestFixedText: string
 }
+
+/**
+ * A template needs one fixed text of this length, because shorter ones also occur in messages of other
+ * programs.
+ */
+const minFixedTextLength = 14
 
 /**
  * Loads the error messages of all minor versions. Source: the tags of loft-sh/vcluster, read by
@@ -26,67 +53,65 @@ export interface KnownMessage extends Omit<MessageGroup, 'parts'> {
  */
 export async function loadMessages(): Promise<readonly KnownMessage[]> {
   const { default: groups } = await import('../../core/chart/facts/vcluster-messages.json')
-  return (groups as readonly MessageGroup[]).flatMap(({ parts, ...origin }) =>
-    parts.map((template) => ({ ...origin, template })),
+  return (groups as readonly MessageGroup[]).flatMap((group) =>
+    group.parts.map((template): KnownMessage => ({
+      from: group.from,
+      about: group.about,
+      setting: group.setting,
+      template,
+    })),
   )
 }
 
-/**
- * A message needs a fixed text of this length, because shorter ones also occur in messages of other programs.
- */
-const minFixedTextLength = 14
-const findLongestFixedText = ({ template }: KnownMessage): string =>
-  template
-    .split('{}')
-    .map((piece) => piece.trim())
-    .reduce((longest, piece) => (piece.length > longest.length ? piece : longest))
+/** Finds the most telling of vCluster's messages in an error text; null if the text contains none. */
+export function findVclusterMessage(text: string, messages: readonly KnownMessage[]): KnownMessage | null {
+  const matches: MessageMatch[] = []
+  for (const message of messages) {
+    const fixedTexts = message.template.split('{}').map((piece) => piece.trim())
+    const longestFixedText = findLongestText(fixedTexts)
+    if (longestFixedText.length < minFixedTextLength || !text.includes(longestFixedText)) continue
+    if (containsAllInOrder(text, fixedTexts)) matches.push({ message, longestFixedText })
+  }
+  const [bestMatch] = matches.toSorted((first, second) => compareMatches(first, second, text))
+  return bestMatch?.message ?? null
+}
 
-/**
- * Checks whether a text has all fixed texts of a message in their order. "is not supported" alone proves
- * nothing.
- */
-function containsFixedTexts(text: string, { template }: KnownMessage): boolean {
-  let position = 0
-  for (const piece of template.split('{}')) {
-    const fixedText = piece.trim()
-    const index = text.indexOf(fixedText, position)
+/** Names the piece of vCluster that wrote a message, for the user. */
+export function describeOrigin(message: KnownMessage): string {
+  const detail = message.about
+  switch (message.from) {
+    case 'start-check':
+      return t`vCluster, which checks its settings at the start`
+    case 'cli':
+      return detail === undefined ? t`vCluster CLI` : `vcluster ${detail}`
+    case 'syncer':
+      return detail === undefined ? t`vCluster, which syncs objects` : t`vCluster, which syncs ${detail}`
+    case 'control-plane':
+      return detail === undefined ? t`vCluster control plane` : t`vCluster control plane, ${detail}`
+  }
+}
+
+function findLongestText(texts: readonly string[]): string {
+  return texts.reduce((longestText, text) => (text.length > longestText.length ? text : longestText))
+}
+
+function containsAllInOrder(text: string, fixedTexts: readonly string[]): boolean {
+  let searchStart = 0
+  for (const fixedText of fixedTexts) {
+    const index = text.indexOf(fixedText, searchStart)
     if (index < 0) return false
-    position = index + fixedText.length
+    searchStart = index + fixedText.length
   }
   return true
 }
 
-/**
- * Finds the message of vCluster in a text: that of a start check, else the innermost one. Null if vCluster
- * did not write it.
- */
-export function findVclusterMessage(text: string, messages: readonly KnownMessage[]): KnownMessage | null {
-  const [bestMatch] = messages
-    .map((message) => ({ message, fixedText: findLongestFixedText(message) }))
-    .filter(
-      ({ message, fixedText }) =>
-        fixedText.length >= minFixedTextLength &&
-        text.includes(fixedText) &&
-        containsFixedTexts(text, message),
-    )
-    // Start checks come first, then the message that is last in the text (the innermost), then the longest.
-    .toSorted(
-      (a, b) =>
-        Number(b.message.from === 'start-check') - Number(a.message.from === 'start-check') ||
-        text.lastIndexOf(b.fixedText) - text.lastIndexOf(a.fixedText) ||
-        b.fixedText.length - a.fixedText.length,
-    )
-  return bestMatch?.message ?? null
+/** Sorts the messages of the start check first, then those that come later in the text, then longer ones. */
+function compareMatches(first: MessageMatch, second: MessageMatch, text: string): number {
+  const isFirstFromStartCheck = first.message.from === 'start-check'
+  const isSecondFromStartCheck = second.message.from === 'start-check'
+  if (isFirstFromStartCheck !== isSecondFromStartCheck) return isFirstFromStartCheck ? -1 : 1
+  // Go wraps errors as "outer: inner", so the last message in the text is the closest to the fault.
+  const indexDifference = text.lastIndexOf(second.longestFixedText) - text.lastIndexOf(first.longestFixedText)
+  if (indexDifference !== 0) return indexDifference
+  return second.longestFixedText.length - first.longestFixedText.length
 }
-
-const originDescriptions: Readonly<Record<MessageGroup['from'], (about: string | undefined) => string>> = {
-  'start-check': () => t`vCluster, which checks its settings at the start`,
-  cli: (about) => (about === undefined ? t`vCluster CLI` : `vcluster ${about}`),
-  syncer: (about) =>
-    about === undefined ? t`vCluster, which syncs objects` : t`vCluster, which syncs ${about}`,
-  'control-plane': (about) =>
-    about === undefined ? t`vCluster control plane` : t`vCluster control plane, ${about}`,
-}
-
-/** Names the part of vCluster that wrote a message. */
-export const describeOrigin = ({ from, about }: KnownMessage): string => originDescriptions[from](about)

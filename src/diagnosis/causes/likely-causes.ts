@@ -1,164 +1,215 @@
 import type { Cause, Symptom } from '../symptoms/symptom.ts'
-import { meetsSettingConditions } from './conditions.ts'
-import type { ProblemDetails } from './problem-details.ts'
 import { isAboutVcluster } from '../vcluster-assumptions.ts'
-import { type FileFacts, isRefuted, adaptConditionsToObject } from './refute.ts'
+import { meetsSettingConditions } from './conditions.ts'
+import { adaptConditionPaths, type FileFacts, listValueConditions } from './file-facts.ts'
+import type { ProblemDetails } from './problem-details.ts'
+import { isRefuted } from './refute.ts'
 
-// Ranks the causes that the symptom tables list for a problem. Clues in the pasted text and in the user's
-// values file add to or subtract from the score of each cause. The "role" of an object is what it is to
-// vCluster, such as `control-plane`; `other` means that it does not belong to vCluster.
+// A symptom (a known error message) has a table of possible causes. This file ranks them by clues in the
+// pasted text and in the user's values file.
+//
+// The "role" of the faulty object is what it is to vCluster, such as `control-plane`. It is `other` if the
+// object does not belong to vCluster, and `unknown` if nothing tells.
 
-/** A possible cause of a problem. */
 export interface LikelyCause {
   readonly cause: Cause
-  /** Its position in the table. */
   readonly index: number
-  /** Something besides the message speaks for it: other lines, the values or the owner of the object. */
+  /**
+   * Something besides the error message speaks for the cause: other lines, the values or the role of the
+   * object.
+   */
   readonly isShown: boolean
-  /** Nothing speaks for it, and the message allows other causes just as well. */
+  /** Nothing speaks for the cause, and the error message allows other causes just as well. */
   readonly isGuess: boolean
 }
 
-/** How much each clue counts for or against a cause. The causes with the highest sum come first. */
-const weights = {
-  otherVersionHasSetting: 6,
-  textShowsIt: 4,
-  valuesFit: 3,
-  rightLogSource: 2,
-  versionHasDefect: 2,
-  fitsAnyCluster: 2,
-  rightOwner: 1,
-  rolesFit: 1,
-  textLacksIt: -1,
-  rolesUnknown: -1,
-  valuesDiffer: -3,
-  wrongLogSource: -6,
-  onlyForOthers: -9,
+interface ScoredCause {
+  readonly likelyCause: LikelyCause
+  readonly score: number
+  /** The cause has the clue `signsMissingInText`. */
+  readonly isMissingItsSigns: boolean
+}
+
+/** How much each clue counts for or against a cause. The "signs" of a cause are its `supportingPatterns`. */
+const scoresByClue = {
+  settingOnlyInSomeVersions: 6,
+  signsFoundInText: 4,
+  valuesMeetConditions: 3,
+  expectedLogSource: 2,
+  chartVersionHasDefect: 2,
+  causeFitsAnyCluster: 2,
+  objectHasExpectedRole: 1,
+  permissionAsExpected: 1,
+  signsMissingInText: -1,
+  permissionUnknown: -1,
+  valuesMissConditions: -3,
+  unexpectedLogSource: -6,
+  causeOnlyOutsideVcluster: -9,
 } as const
 
-type Clue = keyof typeof weights
-
-const matchesAny = (patterns: readonly RegExp[], text: string): boolean =>
-  patterns.some((pattern) => pattern.test(text))
-
-/** Checks whether the cause can explain this message about this object at all. */
-function isPossible(
-  cause: Cause,
-  { problem, failedDnsLookup, nearbyText, settingPath, settingVersionRemark }: ProblemDetails,
-): boolean {
-  const {
-    appliesToRoles: ownerRoles,
-    dnsLookupOrigin,
-    requiredChartDefect,
-    supportingPatterns: confirmingPatterns,
-    excludingPatterns = [],
-    isVersionMismatch,
-  } = cause
-  const { role } = problem.subject
-  // For a failed DNS lookup, `asker` says where it came from, and a cause fits only one such place.
-  if (failedDnsLookup && (dnsLookupOrigin ?? null) !== failedDnsLookup.clientLocation) return false
-  if (
-    matchesAny(excludingPatterns, nearbyText) ||
-    (requiredChartDefect && confirmingPatterns && !matchesAny(confirmingPatterns, nearbyText))
-  )
-    return false
-  // `otherVersions` is null unless only some chart versions have the setting in the message.
-  if (isVersionMismatch && settingPath && settingVersionRemark === null) return false
-  return ownerRoles ? role === 'unknown' || ownerRoles.includes(role) : role !== 'other'
-}
-
-function* findCluesInText(
-  cause: Cause,
-  { problem, nearbyText, involvesVirtualCluster, settingVersionRemark }: ProblemDetails,
-): Generator<Clue> {
-  const {
-    likelyFromSources: logSources,
-    supportingPatterns: confirmingPatterns,
-    appliesToRoles: ownerRoles,
-    isVersionMismatch,
-  } = cause
-  if (logSources) {
-    const isRightSource = [...problem.logSources].every((logSource) => logSources.includes(logSource))
-    yield isRightSource ? 'rightLogSource' : 'wrongLogSource'
-  }
-  // The usual cause of an ambiguous symptom keeps its place, because its check tells the causes apart.
-  const isUsual = problem.symptom.needsEvidenceToPickCause && problem.symptom.causes?.[0] === cause
-  const isLacking = confirmingPatterns !== undefined && !matchesAny(confirmingPatterns, nearbyText)
-  if (confirmingPatterns && !isLacking) yield 'textShowsIt'
-  if (isLacking && !isUsual) yield 'textLacksIt'
-  if (isVersionMismatch && settingVersionRemark !== null) yield 'otherVersionHasSetting'
-  if (!ownerRoles) return
-  if (problem.subject.role !== 'unknown') yield 'rightOwner'
-  else if (problem.symptom.occursInAnyCluster && !involvesVirtualCluster) {
-    // Any cluster writes this message, and nothing in the text tells whose object it is.
-    if (ownerRoles.includes('other') && !isLacking && !isAboutVcluster(cause)) yield 'fitsAnyCluster'
-  } else if (ownerRoles.length === 1 && ownerRoles[0] === 'other') yield 'onlyForOthers'
-}
-
-function* findCluesInFile(cause: Cause, file: FileFacts): Generator<Clue> {
-  // `when` has conditions on the values that the cause requires, and `supportingValues` those that only
-  // favour it.
-  const { requiredValues = [], supportingValues = [], requiredChartDefect, requiredPermissionState } = cause
-  const conditions = adaptConditionsToObject([...requiredValues, ...supportingValues], file)
-  // Only the user's own values count, because every installation has the chart defaults.
-  if (file.values && conditions.length > 0) {
-    if (meetsSettingConditions(conditions, file.values)) yield 'valuesFit'
-    else if (supportingValues.length > 0) yield 'valuesDiffer'
-  }
-  if (requiredChartDefect && file.version !== null) yield 'versionHasDefect'
-  // `isGranted` is null if it is unknown whether the rendered roles have the denied permission.
-  if (requiredPermissionState) yield file.isGranted === null ? 'rolesUnknown' : 'rolesFit'
-}
-
-function scoreCause(cause: Cause, details: ProblemDetails, file: FileFacts) {
-  const textClues = [...findCluesInText(cause, details)]
-  const isLacking = textClues.includes('textLacksIt')
-  // The file may allow a fault that the message is not about. So if the text lacks the signs of a cause, the
-  // file can only count against it.
-  const clues = [
-    ...textClues,
-    ...[...findCluesInFile(cause, file)].filter((clue) => !isLacking || weights[clue] < 0),
-  ]
-  const extraWeight = clues.includes('textShowsIt') ? (cause.extraScoreIfSupported ?? 0) : 0
-  const isPermissionUnknown = cause.requiredPermissionState !== undefined && file.isGranted === null
-  return {
-    isLacking,
-    total: clues.reduce((sum, clue) => sum + weights[clue], extraWeight),
-    isShown:
-      cause.dnsLookupOrigin !== undefined ||
-      (!isPermissionUnknown && clues.some((clue) => weights[clue] > 0 && clue !== 'fitsAnyCluster')),
-  }
-}
+type Clue = keyof typeof scoresByClue
 
 /**
  * Lists the possible causes of a problem, the most likely first. Among equals, the most frequent one is
- * first. Returns null if the file rules out all that fit the message.
+ * first. The result is null if the values file rules out a cause, and the text lacks the signs of every
+ * remaining one.
  */
-export function findLikelyCauses(details: ProblemDetails, file: FileFacts): readonly LikelyCause[] | null {
-  const { causes = [], needsEvidenceToPickCause = false } = details.problem.symptom
-  const possibleCauses = causes.flatMap((cause, index) =>
-    isPossible(cause, details) ? [{ cause, index, ...scoreCause(cause, details, file) }] : [],
-  )
-  const remainingCauses = possibleCauses.filter(({ cause }) => !isRefuted(cause, file))
-  if (remainingCauses.length < possibleCauses.length && remainingCauses.every(({ isLacking }) => isLacking))
-    return null
-  return remainingCauses
-    .toSorted((a, b) => b.total - a.total)
-    .map(({ cause, index, isShown, isLacking }) => ({
-      cause,
-      index,
-      isShown,
-      isGuess: !isShown && (isLacking || needsEvidenceToPickCause),
-    }))
+export function findLikelyCauses(
+  details: ProblemDetails,
+  fileFacts: FileFacts,
+): readonly LikelyCause[] | null {
+  const { causes = [] } = details.problem.symptom
+  const remainingCauses: ScoredCause[] = []
+  let isAnyCauseRefuted = false
+  for (const [indexInTable, cause] of causes.entries()) {
+    if (!canExplainProblem(cause, details)) continue
+    if (isRefuted(cause, fileFacts)) {
+      isAnyCauseRefuted = true
+    } else {
+      remainingCauses.push(scoreCause(cause, indexInTable, details, fileFacts))
+    }
+  }
+  if (isAnyCauseRefuted && remainingCauses.every(({ isMissingItsSigns }) => isMissingItsSigns)) return null
+  return remainingCauses.toSorted((a, b) => b.score - a.score).map(({ likelyCause }) => likelyCause)
 }
 
 /**
- * Returns a substitute for a cause that the tables do not have: the meaning of the message, and a read-only
- * command.
+ * Returns what is shown if no cause of the table can be named: only the meaning of the error message, and a
+ * read-only command.
  */
-export const createFallbackCause = ({ meaning, causes = [] }: Symptom, check: string): LikelyCause => ({
-  cause: { title: meaning, checkCommand: check },
-  index: causes.length,
-  isShown: false,
-  isGuess: false,
-})
+export function createFallbackCause({ meaning, causes = [] }: Symptom, checkCommand: string): LikelyCause {
+  return { cause: { title: meaning, checkCommand }, index: causes.length, isShown: false, isGuess: false }
+}
+
+/** Checks whether the pasted text allows the cause at all. */
+function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
+  const { problem, nearbyText, settingPath, settingVersionRemark } = details
+  if (!fitsFailedDnsLookup(cause, details)) return false
+  if (matchesAny(cause.excludingPatterns ?? [], nearbyText)) return false
+  // Missing signs only lower the score of most causes, but they rule out a known defect of the chart.
+  if (cause.requiredChartDefect && areSignsMissing(cause, details)) return false
+  const isSettingSameInAllVersions = settingPath !== null && settingVersionRemark === null
+  if (cause.isVersionMismatch && isSettingSameInAllVersions) return false
+  const { role } = problem.subject
+  if (!cause.appliesToRoles) return role !== 'other'
+  return role === 'unknown' || cause.appliesToRoles.includes(role)
+}
+
+/**
+ * Each cause of a failed DNS lookup explains one case: a Service's name was looked up from inside a cluster
+ * or from outside, or the name is public (null).
+ */
+function fitsFailedDnsLookup(cause: Cause, { failedDnsLookup }: ProblemDetails): boolean {
+  if (!failedDnsLookup) return true
+  return (cause.dnsLookupOrigin ?? null) === failedDnsLookup.clientLocation
+}
+
+function scoreCause(
+  cause: Cause,
+  indexInTable: number,
+  details: ProblemDetails,
+  fileFacts: FileFacts,
+): ScoredCause {
+  const textClues = listCluesInText(cause, details)
+  const isMissingItsSigns = textClues.includes('signsMissingInText')
+  // Values that make a cause possible do not show that it has occurred. So without its signs in the text, the
+  // values file can only count against it.
+  const fileClues = listCluesInFile(cause, fileFacts).filter(
+    (clue) => !isMissingItsSigns || scoresByClue[clue] < 0,
+  )
+  const clues = [...textClues, ...fileClues]
+  const extraScore = clues.includes('signsFoundInText') ? (cause.extraScoreIfSupported ?? 0) : 0
+  const score = clues.reduce((sum, clue) => sum + scoresByClue[clue], extraScore)
+  const isSupported = isSupportedByClues(cause, clues, fileFacts)
+  const needsEvidence = isMissingItsSigns || details.problem.symptom.needsEvidenceToPickCause === true
+  const likelyCause: LikelyCause = {
+    cause,
+    index: indexInTable,
+    isShown: isSupported,
+    isGuess: needsEvidence && !isSupported,
+  }
+  return { likelyCause, score, isMissingItsSigns }
+}
+
+function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: FileFacts): boolean {
+  // `fitsFailedDnsLookup` has already picked such a cause by where the lookup came from.
+  if (cause.dnsLookupOrigin !== undefined) return true
+  const isPermissionUnknown = cause.requiredPermissionState !== undefined && fileFacts.isGranted === null
+  if (isPermissionUnknown) return false
+  return clues.some((clue) => scoresByClue[clue] > 0 && clue !== 'causeFitsAnyCluster')
+}
+
+function listCluesInText(cause: Cause, details: ProblemDetails): readonly Clue[] {
+  const isSettingOnlyInSomeVersions = cause.isVersionMismatch && details.settingVersionRemark !== null
+  const clues: readonly (Clue | null)[] = [
+    findLogSourceClue(cause, details),
+    findSignsClue(cause, details),
+    isSettingOnlyInSomeVersions ? 'settingOnlyInSomeVersions' : null,
+    findRoleClue(cause, details),
+  ]
+  return clues.filter((clue) => clue !== null)
+}
+
+function findLogSourceClue({ likelyFromSources }: Cause, { problem }: ProblemDetails): Clue | null {
+  if (!likelyFromSources) return null
+  const isExpected = [...problem.logSources].every((logSource) => likelyFromSources.includes(logSource))
+  return isExpected ? 'expectedLogSource' : 'unexpectedLogSource'
+}
+
+function findSignsClue(cause: Cause, details: ProblemDetails): Clue | null {
+  if (!cause.supportingPatterns) return null
+  if (!areSignsMissing(cause, details)) return 'signsFoundInText'
+  // If the message alone cannot decide, the most frequent cause should stay first even without its signs. The
+  // output of its check command then tells the causes apart.
+  const { needsEvidenceToPickCause, causes } = details.problem.symptom
+  const isMostFrequentCause = causes?.[0] === cause
+  return needsEvidenceToPickCause && isMostFrequentCause ? null : 'signsMissingInText'
+}
+
+function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
+  const { appliesToRoles } = cause
+  const { subject, symptom } = details.problem
+  if (!appliesToRoles) return null
+  // `canExplainProblem` has already dropped the causes for other roles.
+  if (subject.role !== 'unknown') return 'objectHasExpectedRole'
+  const isAlsoForObjectsOutsideVcluster = appliesToRoles.includes('other')
+  if (!isAlsoForObjectsOutsideVcluster) return null
+  const couldBeAnyCluster = symptom.occursInAnyCluster && !details.involvesVirtualCluster
+  if (couldBeAnyCluster) {
+    const fitsAnyCluster = !areSignsMissing(cause, details) && !isAboutVcluster(cause)
+    return fitsAnyCluster ? 'causeFitsAnyCluster' : null
+  }
+  return appliesToRoles.length === 1 ? 'causeOnlyOutsideVcluster' : null
+}
+
+/**
+ * Lists the clues for a cause that the values file does not refute. So a known chart version has the defect,
+ * and a known permission is as expected.
+ */
+function listCluesInFile(cause: Cause, fileFacts: FileFacts): readonly Clue[] {
+  const clues: Clue[] = []
+  const valuesClue = findValuesClue(cause, fileFacts)
+  if (valuesClue !== null) clues.push(valuesClue)
+  if (cause.requiredChartDefect && fileFacts.version !== null) clues.push('chartVersionHasDefect')
+  if (cause.requiredPermissionState) {
+    clues.push(fileFacts.isGranted === null ? 'permissionUnknown' : 'permissionAsExpected')
+  }
+  return clues
+}
+
+/** Only the user's own values count, because every installation has the chart defaults. */
+function findValuesClue(cause: Cause, fileFacts: FileFacts): Clue | null {
+  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPath)
+  if (!fileFacts.values || conditions.length === 0) return null
+  if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
+  const { supportingValues = [] } = cause
+  return supportingValues.length > 0 ? 'valuesMissConditions' : null
+}
+
+function areSignsMissing({ supportingPatterns }: Cause, { nearbyText }: ProblemDetails): boolean {
+  return supportingPatterns !== undefined && !matchesAny(supportingPatterns, nearbyText)
+}
+
+function matchesAny(patterns: readonly RegExp[], text: string): boolean {
+  return patterns.some((pattern) => pattern.test(text))
+}

@@ -7,7 +7,7 @@ import { symptoms } from '../symptoms/index.ts'
 import type { Cause, SettingCondition, Symptom } from '../symptoms/symptom.ts'
 import type { ProblemDetails } from './problem-details.ts'
 import { findLikelyCauses } from './likely-causes.ts'
-import type { FileFacts } from './refute.ts'
+import type { FileFacts } from './file-facts.ts'
 
 const noFile: FileFacts = {
   values: null,
@@ -60,15 +60,14 @@ function filesFor({
     isGranted: requiredPermissionState === 'rendered',
     rulesAtSetting: lintRuleId === undefined ? [] : [lintRuleId],
   }
-  const contradictions: readonly Partial<FileFacts>[] = [
-    ...requiredValues.map((condition) =>
-      withValues(setAtPath(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
-    ),
-    ...[...fixes, ...(fixes.length > 0 ? ['0.99.0'] : [])].map((version) => ({ version })),
-    ...(ruledOut ? [{ version: ruledOut.since ?? '0.20.0' }] : []),
-    ...(requiredPermissionState ? [{ isGranted: requiredPermissionState !== 'rendered' }] : []),
-    ...(lintRuleId === undefined ? [] : [{ rulesAtSetting: ['another-rule'] }]),
-  ]
+  const contradictions = requiredValues.map((condition) =>
+    withValues(setAtPath(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
+  )
+  for (const fixedVersion of fixes) contradictions.push({ version: fixedVersion })
+  if (fixes.length > 0) contradictions.push({ version: '0.99.0' })
+  if (ruledOut) contradictions.push({ version: ruledOut.since ?? '0.20.0' })
+  if (requiredPermissionState) contradictions.push({ isGranted: requiredPermissionState !== 'rendered' })
+  if (lintRuleId !== undefined) contradictions.push({ rulesAtSetting: ['another-rule'] })
   return { fitting, contradictions }
 }
 

@@ -1,56 +1,70 @@
 // The scheduler explains a Pending pod with one reason for each group of nodes: "0/5 nodes are available: 1
-// node(s) had untolerated taint, 4 Insufficient cpu". This file keeps the reasons that matter, so that the
-// others do not match a symptom.
+// node(s) had untolerated taint, 4 Insufficient cpu". This file removes the reasons that do not matter from
+// such a message, so that the diagnosis does not take them for the fault.
 
 /**
- * The scheduler counts each node under the first filter that rejects it. The nodes that pass the most filters
- * are those on which the pod was meant to run, so their reason decides. This is the order of the default
- * plugins, except that taints come first: most clusters always have some, while a cordoned node is news. A
- * bound volume comes last: whatever rejects the nodes of its zone, only a node in that zone helps.
+ * The reasons of the scheduler's filters, in the order of its default plugins. The scheduler counts each node
+ * under the first filter that rejects it. The pod was meant to run on the nodes that pass the most filters,
+ * so the reason that is latest in this list decides.
  */
-const filters: readonly RegExp[] = [
+const reasonPatternsInFilterOrder: readonly RegExp[] = [
+  // TaintToleration is moved to the front, because most clusters always have some tainted nodes, whereas a
+  // cordoned node is unusual.
   /had (?:untolerated )?taint/,
-  /were unschedulable/,
-  /Pod's node affinity|node selector/,
-  /free ports/,
-  /Insufficient |Too many pods/,
-  /ReadWriteOncePod|max volume count/,
-  /persistent volumes to bind|free storage/,
-  /topology spread/,
-  /affinity rules/,
+  /were unschedulable/, // NodeUnschedulable
+  /Pod's node affinity|node selector/, // NodeAffinity
+  /free ports/, // NodePorts
+  /Insufficient |Too many pods/, // NodeResourcesFit
+  /ReadWriteOncePod|max volume count/, // VolumeRestrictions and NodeVolumeLimits
+  /persistent volumes to bind|free storage/, // VolumeBinding
+  /topology spread/, // PodTopologySpread
+  /affinity rules/, // InterPodAffinity
+  // The zone of a bound volume is moved to the end, because the pod can never run outside that zone.
   /volume node affinity|PersistentVolume's node affinity|volume zone/,
 ]
 
-const listMarker = ' nodes are available: '
-const failedNode = /\{node\.kubernetes\.io\/(?:unreachable|disk-pressure)/
-const lackOfRoom = /Insufficient |Too many pods|free ports/
-
-const findFilterIndex = (reason: string): number => filters.findIndex((filter) => filter.test(reason))
+const reasonsIntroduction = ' nodes are available: '
+/** After this text, the scheduler says why evicting other pods would not help. */
+const preemptionIntroduction = 'preemption: '
+/** Each reason starts with its number of nodes. */
+const reasonSeparatorPattern = /, (?=\d)/
+/** Matches the taint of a node that is unreachable or has a full disk. */
+const brokenNodePattern = /\{node\.kubernetes\.io\/(?:unreachable|disk-pressure)/
+const lackOfRoomPattern = /Insufficient |Too many pods|free ports/
 
 /**
- * Removes the reasons that do not decide from a message of the scheduler, and the part about preemption.
- * Other lines stay as they are.
+ * Turns the example above into "0/5 nodes are available: 4 Insufficient cpu", and removes the part about
+ * preemption. Other lines stay as they are.
  */
 export function keepDecisiveSchedulerReasons(line: string): string {
-  const index = line.indexOf(listMarker)
-  if (index < 0) return line
-  const head = line.slice(0, index + listMarker.length)
-  // The only list in this line is that of the preemption.
-  if (head.includes('preemption: ')) return head
-  const [list = ''] = line.slice(head.length).split('preemption: ', 1)
-  // Each reason starts with its number of nodes.
-  const reasons = list.split(/, (?=\d)/)
-  const lastFilterIndex = reasons.reduce((highest, reason) => Math.max(highest, findFilterIndex(reason)), -1)
-  // A pod that needs certain nodes may need the failed one. A pod that only needs room does not.
-  const needsCertainNodes = !reasons.some(
-    (reason) => findFilterIndex(reason) === lastFilterIndex && lackOfRoom.test(reason),
+  const introductionIndex = line.indexOf(reasonsIntroduction)
+  if (introductionIndex < 0) return line
+  const textBeforeReasons = line.slice(0, introductionIndex + reasonsIntroduction.length)
+  const areAllReasonsAboutPreemption = textBeforeReasons.includes(preemptionIntroduction)
+  if (areAllReasonsAboutPreemption) return textBeforeReasons
+  const [reasonsText = ''] = line.slice(textBeforeReasons.length).split(preemptionIntroduction, 1)
+  return textBeforeReasons + selectDecisiveReasons(reasonsText.split(reasonSeparatorPattern)).join(', ')
+}
+
+/** Keeps the reasons of the latest filter, and all unknown reasons. */
+function selectDecisiveReasons(reasons: readonly string[]): readonly string[] {
+  const latestFilterIndex = reasons.reduce(
+    (latestIndex, reason) => Math.max(latestIndex, findFilterIndex(reason)),
+    -1,
   )
-  function isDecisive(reason: string): boolean {
-    const filterIndex = findFilterIndex(reason)
-    const isUnknownReason = filterIndex < 0
-    return (
-      isUnknownReason || filterIndex === lastFilterIndex || (needsCertainNodes && failedNode.test(reason))
-    )
-  }
-  return head + reasons.filter(isDecisive).join(', ')
+  const isOfLatestFilter = (reason: string): boolean => findFilterIndex(reason) === latestFilterIndex
+  const isOnlyRoomLacking = reasons.some(
+    (reason) => isOfLatestFilter(reason) && lackOfRoomPattern.test(reason),
+  )
+  return reasons.filter((reason) => {
+    const isUnknownReason = findFilterIndex(reason) < 0
+    if (isUnknownReason || isOfLatestFilter(reason)) return true
+    // A pod that only lacks room could run on any node. Any other pod may be tied to a node that has broken,
+    // so that reason is kept too.
+    return !isOnlyRoomLacking && brokenNodePattern.test(reason)
+  })
+}
+
+function findFilterIndex(reason: string): number {
+  return reasonPatternsInFilterOrder.findIndex((pattern) => pattern.test(reason))
 }

@@ -4,185 +4,213 @@ import { type OwnedObject, listObjectsWithOwners } from '../evidence/owned-objec
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'
-import { parseLogTime } from './match-persistence.ts'
+import type { VirtualCluster } from '../evidence/clusters.ts'
+import type { PastedCommand } from '../evidence/pasted-command.ts'
+import { findEndlessConflict } from './endless-conflict.ts'
 
-// Finds problems in the pasted text that have no error message of their own: a control plane that is scaled
-// to zero, paused or missing, and a conflict that never ends.
+// Finds problems in pasted output that have no error message of their own: a control plane that is scaled to
+// zero, paused or missing, and an update conflict that never ends. The "subject" of a problem is the object
+// that has it.
 
-const createControlPlaneSubject = (
-  cluster: ObjectOfLine['cluster'],
-  namespace: string | undefined,
-): ObjectOfLine => ({
-  kind: '',
-  role: 'control-plane',
-  isInsideVirtualCluster: false,
-  cluster,
-  namespace: cluster?.namespace ?? namespace,
-})
+/** A line of the output that suggests that a control plane should have a pod. */
+type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
 
-const reportIfPresent = (id: string, ownedObject: OwnedObject | undefined): readonly ObservedProblem[] =>
-  ownedObject
-    ? [
-        createProblem(
-          id,
-          ownedObject.object.lineIndex,
-          createControlPlaneSubject(ownedObject.cluster, ownedObject.object.namespace),
-        ),
-      ]
-    : []
+/** What kubectl's "No resources found" is about. */
+interface EmptyList {
+  readonly namespace: string | undefined
+  /** The virtual cluster that is known to run in this namespace. */
+  readonly cluster: VirtualCluster | undefined
+  readonly command: PastedCommand | null
+}
 
-/** A Deployment keeps its old ReplicaSets without replicas, so they say nothing. */
-const isWorkload = ({ kind }: PastedObject): boolean => kind === 'statefulset' || kind === 'deployment'
+/** Matches the status of a stopped cluster in `vcluster list`. */
+const pausedStatusPattern = /^(?:Paused|Sleeping)/
+/** Matches a command that leaves out some pods, because it has a selector, a pipe, or the name of a pod. */
+const filteringCommandPattern = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
+const emptyListPattern = /^No resources found in (?<namespace>[a-z0-9-]+) namespace/
+const podNotFoundPattern = /^Error from server \(NotFound\): pods "(?<podName>[a-z0-9-]+)" not found/
 
-/** Finds the faults that the state of objects or the repetition of a message shows. */
+/** Finds the problems that the state of an object or the repetition of a message shows. */
 export function findStateProblems(
   symptomMatches: readonly SymptomMatch[],
-  context: OutputWithClusters,
+  { evidence, knownClusters }: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  const objects = listObjectsWithOwners(context.evidence, context.knownClusters)
-  const stoppedWorkload = objects.find(
-    ({ object, role }) => role === 'control-plane' && isWorkload(object) && object.replicas?.desired === 0,
-  )
+  const objects = listObjectsWithOwners(evidence, knownClusters)
+  const problems: ObservedProblem[] = []
+  const stoppedController = objects
+    .filter(isControlPlaneController)
+    .find(({ object }) => object.replicas?.desired === 0)
+  if (stoppedController) problems.push(createControlPlaneProblem('scaled-to-zero', stoppedController))
   const pausedCluster = objects.find(
-    ({ object }) => object.kind === 'vcluster' && /^(?:Paused|Sleeping)/.test(object.status ?? ''),
+    ({ object }) => object.kind === 'vcluster' && pausedStatusPattern.test(object.status ?? ''),
   )
-  return [
-    ...reportIfPresent('scaled-to-zero', stoppedWorkload),
-    ...reportIfPresent('cli-paused', pausedCluster),
-    ...findEndlessConflict(symptomMatches, context),
-  ]
+  if (pausedCluster) problems.push(createControlPlaneProblem('cli-paused', pausedCluster))
+  const endlessConflict = findEndlessConflict(symptomMatches, evidence)
+  if (endlessConflict) problems.push(endlessConflict)
+  return problems
 }
-
-/** A conflict that lasts this long is not resolved by a retry. */
-const minConflictMilliseconds = 300_000
-/** A controller doubles its pause after each failure: after 5 minutes, the last one was below 3. */
-const maxRetryPauseMilliseconds = 180_000
 
 /**
- * A conflict ("the object has been modified") is usually harmless, because the next attempt succeeds. This
- * finds one that repeats for the same object for minutes.
+ * Reports a control plane whose pod is absent from an output that would show it; null if no pod is missing.
  */
-function findEndlessConflict(
-  symptomMatches: readonly SymptomMatch[],
-  { evidence }: OutputWithClusters,
-): readonly ObservedProblem[] {
-  const { lineIndices = [] } = symptomMatches.find(({ symptom }) => symptom.id === 'harmless-modified') ?? {}
-  // For each object, the times of the first and the last conflict in its current series.
-  const runs = new Map<string, { readonly begin: number; readonly end: number }>()
-  for (const line of lineIndices.toSorted((a, b) => a - b)) {
-    const text = evidence.faultCandidateLines[line] ?? ''
-    // For example, `Operation cannot be fulfilled on pods "web-0"`.
-    const [, kind, name] = /fulfilled on ([\w.]{1,100}) \\?"([\w.:-]{1,253})/.exec(text) ?? []
-    const time = parseLogTime(text)
-    if (name === undefined || Number.isNaN(time) || !/\tERROR\t|"level":"error"/.test(text)) continue
-    const key = `${kind}/${/"namespace": ?"([\w-]{1,63})"/.exec(text)?.[1] ?? ''}/${name}`
-    const run = runs.get(key)
-    const begin = run && time - run.end <= maxRetryPauseMilliseconds ? run.begin : time
-    if (time - begin >= minConflictMilliseconds)
-      return [
-        createProblem('endless-conflict', line, { kind: '', role: 'workload', isInsideVirtualCluster: true }),
-      ]
-    runs.set(key, { begin, end: time })
-  }
-  return []
-}
-
-/** Finds a control plane whose pod is not in an output that would show it; null if there is none. */
-export function findMissingControlPlane(context: OutputWithClusters): ObservedProblem | null {
-  if (context.deploymentMode) return null
-  const objects = listObjectsWithOwners(context.evidence, context.knownClusters)
-  const runningControlPlanes = objects.filter(
-    ({ object, role }) =>
-      role === 'control-plane' && (object.kind === 'pod' || (object.replicas?.ready ?? 0) > 0),
-  )
-  const names = new Set(runningControlPlanes.map(({ cluster }) => cluster?.name))
-  const namespaces = new Set(
-    runningControlPlanes.map(({ object, cluster }) => object.namespace ?? cluster?.namespace),
-  )
-  // An expected pod is missing unless a control plane of that name runs. Without a name, its namespace
-  // decides.
-  const missingPod = [
-    ...findExpectedPodsInTables(objects, context),
-    ...findExpectedPodsInMessages(context),
-  ].find(({ subject }) =>
-    subject.cluster
-      ? !names.has(subject.cluster.name)
-      : !namespaces.has(subject.namespace) && !namespaces.has(undefined),
-  )
+export function findMissingControlPlane(parsedOutput: OutputWithClusters): ObservedProblem | null {
+  // Standalone and the Docker driver run the control plane without a pod.
+  if (parsedOutput.deploymentMode) return null
+  const objects = listObjectsWithOwners(parsedOutput.evidence, parsedOutput.knownClusters)
+  const isInOutput = createPodPresenceTest(objects)
+  const expectedPods = [
+    ...listPodsExpectedFromTables(objects, parsedOutput),
+    ...listPodsExpectedFromMessages(parsedOutput),
+  ]
+  const missingPod = expectedPods.find((expectedPod) => !isInOutput(expectedPod))
   return missingPod ? createProblem('no-control-plane-pod', missingPod.lineIndex, missingPod.subject) : null
 }
 
-/** A line at which the pod of a control plane would be expected. */
-type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
+/**
+ * Checks for the StatefulSet or Deployment of a control plane. ReplicaSets are left out, because a Deployment
+ * keeps its old ones without replicas.
+ */
+function isControlPlaneController({ object, role }: OwnedObject): boolean {
+  return role === 'control-plane' && (object.kind === 'statefulset' || object.kind === 'deployment')
+}
 
-/** Matches a command with a name, a selector or a pipe, which leaves out other pods. */
-const filteringCommand = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
+function createControlPlaneProblem(symptomId: string, { object, cluster }: OwnedObject): ObservedProblem {
+  return createProblem(symptomId, object.lineIndex, createControlPlaneSubject(cluster, object.namespace))
+}
+
+/** The subject is the control plane as a whole, so it has no name and an empty kind. */
+function createControlPlaneSubject(
+  cluster: VirtualCluster | undefined,
+  fallbackNamespace?: string,
+): ObjectOfLine {
+  return {
+    kind: '',
+    role: 'control-plane',
+    isInsideVirtualCluster: false,
+    cluster,
+    namespace: cluster?.namespace ?? fallbackNamespace,
+  }
+}
 
 /**
- * Lists the control planes whose pods the tables should show. `inside` is set for objects that were listed
- * from within a virtual cluster.
+ * Returns a test for whether the output shows an expected pod. It compares the name of the virtual cluster,
+ * or else the namespace.
  */
-function findExpectedPodsInTables(
-  objects: readonly OwnedObject[],
-  { evidence, requestedCluster }: OutputWithClusters,
-): readonly ExpectedPod[] {
-  const rows = objects.filter(({ object }) => evidence.findSection(object.lineIndex).table !== null)
-  const pods = rows.filter(({ object, inside }) => object.kind === 'pod' && inside === undefined)
-  const isInUnfilteredList = ({ object }: OwnedObject): boolean =>
-    !filteringCommand.test(evidence.findSection(object.lineIndex).command?.text ?? '')
-  // Users often paste only the broken pod from a list, so a list with a broken pod does not count as
-  // complete.
-  const listedPods = pods.every(({ object }) => object.isReady === true)
-    ? pods.filter(isInUnfilteredList)
-    : []
-  const podsOfClusters = listedPods.filter(({ cluster }) => cluster !== undefined)
-  const workloadsWithoutPods = rows.filter(
-    ({ object, role }) => role === 'control-plane' && isWorkload(object) && object.replicas?.ready === 0,
+function createPodPresenceTest(objects: readonly OwnedObject[]): (expectedPod: ExpectedPod) => boolean {
+  const controlPlanesWithPod = objects.filter(
+    ({ object, role }) => role === 'control-plane' && showsPod(object),
   )
-  const expectedPods = [...workloadsWithoutPods, ...podsOfClusters].map(({ object, cluster }) => ({
+  const clusterNames = new Set(controlPlanesWithPod.map(({ cluster }) => cluster?.name))
+  const namespaces = new Set(
+    controlPlanesWithPod.map(({ object, cluster }) => object.namespace ?? cluster?.namespace),
+  )
+  // A pod whose namespace the output does not show could be the expected one.
+  const hasPodInUnknownNamespace = namespaces.has(undefined)
+  return ({ subject }) => {
+    if (subject.cluster) return clusterNames.has(subject.cluster.name)
+    return hasPodInUnknownNamespace || namespaces.has(subject.namespace)
+  }
+}
+
+function showsPod({ kind, replicas }: PastedObject): boolean {
+  const readyReplicaCount = replicas?.ready ?? 0
+  return kind === 'pod' || readyReplicaCount > 0
+}
+
+function listPodsExpectedFromTables(
+  objects: readonly OwnedObject[],
+  parsedOutput: OutputWithClusters,
+): readonly ExpectedPod[] {
+  const { evidence, requestedCluster } = parsedOutput
+  const tableRows = objects.filter(({ object }) => evidence.findSection(object.lineIndex).table !== null)
+  const unreadyControllers = tableRows
+    .filter(isControlPlaneController)
+    .filter(({ object }) => object.replicas?.ready === 0)
+  const podsInCompleteLists = selectPodsInCompleteLists(tableRows, parsedOutput)
+  // A complete list with any pod of a virtual cluster, such as its CoreDNS, must have its control plane too.
+  const podsOfVirtualClusters = podsInCompleteLists.filter(({ cluster }) => cluster !== undefined)
+  const expectedPods = [...unreadyControllers, ...podsOfVirtualClusters].map(({ object, cluster }) => ({
     lineIndex: object.lineIndex,
     subject: createControlPlaneSubject(cluster, object.namespace),
   }))
-  const podInAllNamespacesList = listedPods.find(({ object }) => 'NAMESPACE' in object.cellsByColumn)
-  return requestedCluster && podInAllNamespacesList
-    ? [
-        ...expectedPods,
-        {
-          lineIndex: evidence.findSection(podInAllNamespacesList.object.lineIndex).start,
-          subject: createControlPlaneSubject(requestedCluster, undefined),
-        },
-      ]
-    : expectedPods
+  // A complete list of all namespaces must have the control plane of the cluster that the user asks about.
+  const podInListOfAllNamespaces = podsInCompleteLists.find(
+    ({ object }) => 'NAMESPACE' in object.cellsByColumn,
+  )
+  if (requestedCluster && podInListOfAllNamespaces) {
+    const listStartIndex = evidence.findSection(podInListOfAllNamespaces.object.lineIndex).start
+    expectedPods.push({ lineIndex: listStartIndex, subject: createControlPlaneSubject(requestedCluster) })
+  }
+  return expectedPods
 }
 
-/** Finds the messages that kubectl prints instead of a list of pods, or of one pod. */
-function findExpectedPodsInMessages({
-  evidence,
-  knownClusters: clusters,
-  requestedCluster,
-}: OutputWithClusters): readonly ExpectedPod[] {
-  const knownClusters = requestedCluster ? [...clusters.values(), requestedCluster] : [...clusters.values()]
-  const byNamespace = new Map(knownClusters.map((cluster) => [cluster.namespace, cluster]))
-  return evidence.allLines.flatMap((text, line) => {
-    const [, namespace, pod] =
-      /^No resources found in ([a-z0-9-]+) namespace|^Error from server \(NotFound\): pods "([a-z0-9-]+)" not found/.exec(
-        text,
-      ) ?? []
-    if (namespace === undefined && pod === undefined) return []
-    const { command } = evidence.findSection(line)
-    // Such a context belongs to a virtual cluster, which never lists its own control plane.
-    if (command?.kubeContext?.startsWith('vcluster_')) return []
-    if (pod !== undefined) {
-      const { role, cluster } = findClusterMembership(pod, command?.namespace, evidence, clusters)
-      return role === 'control-plane'
-        ? [{ lineIndex: line, subject: createControlPlaneSubject(cluster, command?.namespace) }]
-        : []
-    }
-    const cluster = byNamespace.get(namespace)
-    const isOfPods = !command || /^(?:pod|all)$/.test(command.namedObject.kind)
-    const mayBeOurs = requestedCluster?.namespace === undefined && namespace !== 'default'
-    return isOfPods && (cluster || mayBeOurs)
-      ? [{ lineIndex: line, subject: createControlPlaneSubject(cluster, namespace) }]
-      : []
+/** Selects the pods of the host cluster that are in a list from which nothing seems to be left out. */
+function selectPodsInCompleteLists(
+  tableRows: readonly OwnedObject[],
+  { evidence }: OutputWithClusters,
+): readonly OwnedObject[] {
+  const hostPods = tableRows.filter((row) => row.object.kind === 'pod' && row.inside === undefined)
+  // Users often paste only the broken pod from a list, so no list counts as complete if a pod is broken.
+  const areAllReady = hostPods.every(({ object }) => object.isReady === true)
+  if (!areAllReady) return []
+  return hostPods.filter(({ object }) => {
+    const commandText = evidence.findSection(object.lineIndex).command?.text ?? ''
+    return !filteringCommandPattern.test(commandText)
   })
+}
+
+/** Reads the messages that kubectl prints instead of a list of pods, or instead of one pod. */
+function listPodsExpectedFromMessages(parsedOutput: OutputWithClusters): readonly ExpectedPod[] {
+  const expectedPods: ExpectedPod[] = []
+  const clustersByNamespace = indexClustersByNamespace(parsedOutput)
+  for (const [lineIndex, line] of parsedOutput.evidence.allLines.entries()) {
+    const podName = podNotFoundPattern.exec(line)?.groups?.['podName']
+    const namespace = emptyListPattern.exec(line)?.groups?.['namespace']
+    if (podName === undefined && namespace === undefined) continue
+    const { command } = parsedOutput.evidence.findSection(lineIndex)
+    // A virtual cluster never lists its own control plane.
+    const isFromVirtualCluster = command?.kubeContext?.startsWith('vcluster_')
+    if (isFromVirtualCluster) continue
+    const subject =
+      podName === undefined
+        ? findControlPlaneOfEmptyList(
+            { namespace, cluster: clustersByNamespace.get(namespace), command },
+            parsedOutput,
+          )
+        : findControlPlaneOfPod(podName, command?.namespace, parsedOutput)
+    if (subject) expectedPods.push({ lineIndex, subject })
+  }
+  return expectedPods
+}
+
+function indexClustersByNamespace({
+  knownClusters,
+  requestedCluster,
+}: OutputWithClusters): ReadonlyMap<string | undefined, VirtualCluster> {
+  const clusters = [...knownClusters.values()]
+  if (requestedCluster) clusters.push(requestedCluster)
+  return new Map(clusters.map((cluster) => [cluster.namespace, cluster]))
+}
+
+/** Returns null if the pod is not that of a control plane. */
+function findControlPlaneOfPod(
+  podName: string,
+  namespace: string | undefined,
+  { evidence, knownClusters }: OutputWithClusters,
+): ObjectOfLine | null {
+  const { role, cluster } = findClusterMembership(podName, namespace, evidence, knownClusters)
+  return role === 'control-plane' ? createControlPlaneSubject(cluster, namespace) : null
+}
+
+/** Returns null if the list is not of pods, or no control plane is expected in its namespace. */
+function findControlPlaneOfEmptyList(
+  { namespace, cluster, command }: EmptyList,
+  { requestedCluster }: OutputWithClusters,
+): ObjectOfLine | null {
+  const mayBeListOfPods = !command || ['pod', 'all'].includes(command.namedObject.kind)
+  // If the user has stated no namespace, any one may be meant. `default` is the exception, because kubectl
+  // uses it when `--namespace` is forgotten.
+  const mayBeRequestedNamespace = requestedCluster?.namespace === undefined && namespace !== 'default'
+  const mayHaveControlPlane = cluster !== undefined || mayBeRequestedNamespace
+  return mayBeListOfPods && mayHaveControlPlane ? createControlPlaneSubject(cluster, namespace) : null
 }

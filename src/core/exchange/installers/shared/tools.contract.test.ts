@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { InstallerDetails, ConfigPatch, Release } from '../../../config.ts'
-import { diagnoseInput, loadDiagnosisReferenceData } from '../../../../diagnosis/index.ts'
+import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from '../../../../diagnosis/index.ts'
 import { planBetween } from '../../../operate/plan/plan-between.fixture.ts'
 import { runbookCase } from '../../../operate/runbook/runbook-case.fixture.ts'
 import { type RunbookBlock, type Runbook, buildRunbook } from '../../../operate/runbook/runbook.ts'
@@ -31,7 +31,7 @@ const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
 
 async function diagnosed(text: string, tool: InstallerId, chartVersion?: string): Promise<readonly string[]> {
   const own = await runbookFor(tool)
-  const question = {
+  const question: DiagnosisInput = {
     text,
     values: null,
     files: ['values.yaml'],

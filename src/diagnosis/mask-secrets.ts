@@ -1,0 +1,96 @@
+import { redactText } from '../core/cluster/secrets/redact.ts'
+import { secretPlaceholder } from '../core/text/values/placeholders.ts'
+
+// A diagnosis quotes parts of the logs and errors that a user has pasted. This file masks the secrets in
+// them: in YAML, in sentences, and in base64.
+
+export const secretMask = '***'
+
+/** Matches `password: x`, `passwd=x` or `"passphrase": "x`, whatever the value is. */
+const passwordAssignmentPattern =
+  /\b(?<keyPart>pass(?:word|wd|phrase)?["']?\s{0,5}[:=]\s{0,5}["']?)[^\s"',;)]{1,500}/gi
+
+/** Matches `token=ab12cd`, but not a plain word as in "token: expired". */
+const tokenAssignmentPattern = new RegExp(
+  [
+    /\b(?<keyPart>(?:secret|token|api[-_ ]?key|credentials?)["']?\s{0,5}[:=]\s{0,5}["']?)/.source,
+    // The value must have a digit or a sign, or be at least 20 characters long.
+    /(?=[a-z]{0,500}[\d_+/=-]|\S{20})/.source,
+    /[^\s"',;)]{6,500}/.source,
+  ].join(''),
+  'gi',
+)
+
+/**
+ * Matches 60 or more characters of base64 with a digit. These are keys and certificates, which no message
+ * needs.
+ */
+const longBase64Pattern = /(?<![\w/.-])(?=[A-Za-z+/]{0,200}\d)[A-Za-z\d+/]{60,}={0,2}/g
+
+/** Matches the two characters `\n` or `\r`. */
+const escapedLineBreakPattern = /\\[nr]/
+/** Matches `\n` or `\r\n` with up to 4 backslashes, because a log may have escaped its text several times. */
+const repeatedlyEscapedLineBreakPattern = /(?:\\{1,4}r)?\\{1,4}n/g
+/** Matches `\"`, `\\\"` and so on: three rounds of escaping give 7 backslashes. */
+const repeatedlyEscapedQuotePattern = /\\{1,7}"/g
+const unescapedQuotePattern = /(?<!\\)"/
+/** Matches the start of a YAML value whose quote is not escaped, as in `password: "`. */
+const unescapedQuotedValuePattern = /[^"]: "/
+/** Matches `key:`, `key: value` or `- key: value` at the end of a text. */
+const trailingYamlLinePattern = /(?:- )?[\w./-]+:(?: [^\s:]*)?\\*$/
+
+/** A log line with quoted YAML is cut to this length. Excerpts and messages are much shorter. */
+const maxLogLineLength = 100_000
+const maxFirstYamlLineLength = 500
+
+/** Replaces the secrets in a text with `***`. */
+export function maskSecrets(text: string): string {
+  // `redactText` replaces the secrets in YAML with `secretPlaceholder`.
+  return redactText(maskEscapedYaml(text))
+    .replaceAll(passwordAssignmentPattern, `$<keyPart>${secretMask}`)
+    .replaceAll(tokenAssignmentPattern, `$<keyPart>${secretMask}`)
+    .replaceAll(secretPlaceholder, secretMask)
+    .replaceAll(longBase64Pattern, secretMask)
+}
+
+/**
+ * Masks the secrets in a log line that quotes YAML with escaped line breaks, such as
+ * `values="a: 1\npassword: x"`.
+ */
+export function maskEscapedYaml(logLine: string): string {
+  const firstBreakIndex = logLine.indexOf('\\n')
+  if (firstBreakIndex < 0) return logLine
+  const stringsBetweenQuotes = logLine.slice(0, maxLogLineLength).split(unescapedQuotePattern)
+  const maskedLine = stringsBetweenQuotes.map(maskYamlAtEndOfText).join('"')
+  // Some logs do not escape the quotes within the YAML. The split has then parted keys from their values, so
+  // the whole line is masked as well.
+  const hasUnescapedQuotesInYaml = unescapedQuotedValuePattern.test(logLine.slice(firstBreakIndex))
+  return hasUnescapedQuotesInYaml ? maskYamlAtEndOfText(maskedLine) : maskedLine
+}
+
+/** Unescapes the YAML with which a text ends, masks its secrets, and escapes it again. */
+function maskYamlAtEndOfText(text: string): string {
+  const yamlStart = findYamlStart(text)
+  if (yamlStart === null) return text
+  const yaml = text
+    .slice(yamlStart)
+    .replaceAll(repeatedlyEscapedLineBreakPattern, '\n')
+    .replaceAll(repeatedlyEscapedQuotePattern, '"')
+  const maskedYaml = redactText(yaml)
+  if (maskedYaml === yaml) return text
+  const hadEscapedQuotes = text.includes('\\"')
+  const yamlWithQuotes = hadEscapedQuotes ? maskedYaml.replaceAll('"', '\\"') : maskedYaml
+  return text.slice(0, yamlStart) + yamlWithQuotes.replaceAll('\n', '\\n')
+}
+
+/**
+ * Returns the index of the last key before the first escaped line break: of `a` in `bad values a: 1\nb: 2`.
+ * It is null without such a line break.
+ */
+function findYamlStart(text: string): number | null {
+  const firstBreakIndex = text.search(escapedLineBreakPattern)
+  if (firstBreakIndex < 0) return null
+  const searchStart = Math.max(0, firstBreakIndex - maxFirstYamlLineLength)
+  const keyOffset = text.slice(searchStart, firstBreakIndex).search(trailingYamlLinePattern)
+  return keyOffset < 0 ? firstBreakIndex : searchStart + keyOffset
+}

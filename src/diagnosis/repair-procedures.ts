@@ -1,0 +1,75 @@
+import { addHostGuardsToBlocks } from '../core/operate/runbook/host-guard.ts'
+import { addGitOpsPause } from '../core/operate/runbook/installers.ts'
+import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
+import {
+  buildMemberBackupBlocks,
+  buildReplaceMemberBlocks,
+} from '../core/operate/runbook/stores/etcd-members.ts'
+import { buildEtcdBackupBlocks } from '../core/operate/runbook/stores/etcd.ts'
+import { type CommandContext, getDiagnosedEtcdAccess } from './command-context.ts'
+import type { RepairStep } from './symptoms/symptom.ts'
+
+// Some repair steps of a diagnosis have no commands of their own. They refer to a procedure of the runbook,
+// such as a backup or the replacement of an etcd member. This file builds that procedure for the user's
+// cluster.
+
+/**
+ * Returns the texts and commands of the procedure that a step refers to. The result is empty if there is
+ * none, or if it needs the cluster's values and they are unknown.
+ */
+export function buildProcedureOfStep(
+  step: RepairStep,
+  commandContext: CommandContext,
+): readonly RunbookBlock[] {
+  const blocks =
+    buildBackupFromHealthyMember(step, commandContext) ??
+    buildEtcdMemberProcedure(step, commandContext) ??
+    copyRunbookSection(step, commandContext)
+  if (blocks.length === 0) return []
+  // The guards let a destructive command run only if the current cluster has the release.
+  return addHostGuardsToBlocks(getDiagnosedEtcdAccess(commandContext), blocks)
+}
+
+/**
+ * The usual backup picks any ready member of a deployed etcd, but a damaged member may still be ready. So a
+ * member that is known to be healthy is preferred.
+ */
+function buildBackupFromHealthyMember(
+  step: RepairStep,
+  commandContext: CommandContext,
+): readonly RunbookBlock[] | null {
+  const healthyPod = commandContext.names.etcdPods.healthy
+  if (step.runbook !== 'back-up' || healthyPod === null || commandContext.isEmbedded) return null
+  return buildEtcdBackupBlocks({
+    ...getDiagnosedEtcdAccess(commandContext),
+    memberPodRef: `pod/${healthyPod}`,
+  })
+}
+
+function buildEtcdMemberProcedure(
+  { etcdMemberProcedure }: RepairStep,
+  commandContext: CommandContext,
+): readonly RunbookBlock[] | null {
+  const etcdAccess = getDiagnosedEtcdAccess(commandContext)
+  if (etcdMemberProcedure === 'back-up-one') return buildMemberBackupBlocks(etcdAccess)
+  if (etcdMemberProcedure === 'replace-one') {
+    const { broken: brokenPod, healthy: healthyPod } = commandContext.names.etcdPods
+    const blocks = buildReplaceMemberBlocks(etcdAccess, { brokenPod, healthyPod })
+    return addGitOpsPause(blocks, commandContext.installer)
+  }
+  if (etcdMemberProcedure === 'rejoin' && commandContext.isEmbedded) {
+    // The user chooses both pods.
+    return buildReplaceMemberBlocks(etcdAccess, { brokenPod: null, healthyPod: null })
+  }
+  return null
+}
+
+function copyRunbookSection(
+  { runbook: sectionId }: RepairStep,
+  commandContext: CommandContext,
+): readonly RunbookBlock[] {
+  // The section about failures is never copied, because only a person can tell whether a machine is really
+  // off.
+  if (sectionId === undefined || sectionId === 'failures') return []
+  return commandContext.sectionOf(sectionId)
+}
