@@ -5,49 +5,65 @@ import type { CellsByColumn } from './read-table.ts'
 // Reverses `kubectl get -o custom-columns`: it rebuilds an object from a row of the table. The cell `web` in
 // a column with the JSONPath `.metadata.name` becomes `{ metadata: { name: 'web' } }`.
 
-/** A step of a JSONPath: a key, each item of a list, or the item with a type. */
-type Step = { readonly key: string } | 'each' | { readonly type: string }
+/** One step of a JSONPath. */
+type JsonPathStep =
+  | { readonly kind: 'key'; readonly key: string }
+  | { readonly kind: 'every-item' }
+  | { readonly kind: 'item-with-type'; readonly type: string }
 
 /** Matches one step: `.key` (in which `\.` is a literal dot), `[*]`, or `[?(@.type=='Ready')]`. */
-const stepPattern = /\.((?:[^.[\\]|\\.)+)|\[\*\]|\[\?\(@\.type=='(\w+)'\)\]/g
+const stepPattern = /\.(?<key>(?:[^.[\\]|\\.)+)|\[\*\]|\[\?\(@\.type=='(?<type>\w+)'\)\]/g
 
-const parseJsonPath = (path: string): readonly Step[] =>
-  [...path.matchAll(stepPattern)].map(([, key, type]): Step => {
-    if (key !== undefined) return { key: key.replaceAll(String.raw`\.`, '.') }
-    return type === undefined ? 'each' : { type }
-  })
-
-/** Returns a function that converts a row to an object. `columns` maps each column title to its JSONPath. */
+/** Returns a function that converts a row to an object, given the JSONPath for each column title. */
 export function createRowReader(
-  columns: Readonly<Record<string, string>>,
+  jsonPathsByTitle: Readonly<Record<string, string>>,
 ): (row: CellsByColumn) => JsonObject {
-  const paths = Object.entries(columns).map(([name, path]) => [name, parseJsonPath(path)] as const)
+  const columns = Object.entries(jsonPathsByTitle).map(([title, jsonPath]) => ({
+    title,
+    steps: parseJsonPath(jsonPath),
+  }))
   return (row) => {
     let object: Json = {}
-    for (const [name, steps] of paths) {
-      const cell = row[name]
+    for (const { title, steps } of columns) {
+      const cell = row[title]
       if (cell !== undefined) object = writeCell(object, steps, cell)
     }
     return asMap(object)
   }
 }
 
-/**
- * Returns a copy of `node` with the cell written at the path. Under `[*]`, the cell lists one value for each
- * item, separated by commas.
- */
-function writeCell(node: Json | undefined, [step, ...rest]: readonly Step[], cell: string): Json {
-  if (step === undefined) {
-    // kubectl prints maps and lists as Go does: `map[a:1]`, `[a b]`.
-    const isCollection = cell.startsWith('map[') || cell.startsWith('[')
-    return isCollection ? readGoValue(cell) : cell
+function parseJsonPath(jsonPath: string): readonly JsonPathStep[] {
+  return [...jsonPath.matchAll(stepPattern)].map((match): JsonPathStep => {
+    const { key, type } = match.groups ?? {}
+    if (key !== undefined) return { kind: 'key', key: key.replaceAll(String.raw`\.`, '.') }
+    if (type !== undefined) return { kind: 'item-with-type', type }
+    return { kind: 'every-item' }
+  })
+}
+
+/** Returns a copy of `parent` in which the cell is written at the JSONPath that the steps describe. */
+function writeCell(parent: Json | undefined, steps: readonly JsonPathStep[], cell: string): Json {
+  const [step, ...laterSteps] = steps
+  if (step === undefined) return parseCell(cell)
+  if (step.kind === 'every-item') {
+    // The cell lists one value for each item, separated by commas.
+    const items = asList(parent)
+    const updatedItems = cell
+      .split(',')
+      .map((itemText, index) => writeCell(items[index], laterSteps, itemText))
+    return [...updatedItems, ...items.slice(updatedItems.length)]
   }
-  if (step === 'each') {
-    const items = asList(node)
-    const parts = cell.split(',')
-    return [...parts.map((part, index) => writeCell(items[index], rest, part)), ...items.slice(parts.length)]
+  if (step.kind === 'item-with-type') {
+    // The new list has only this item, such as the condition `Ready`. Items from earlier columns are not
+    // kept.
+    return [writeCell({ type: step.type }, laterSteps, cell)]
   }
-  if ('type' in step) return [writeCell({ type: step.type }, rest, cell)]
-  const map = asMap(node)
-  return { ...map, [step.key]: writeCell(map[step.key], rest, cell) }
+  const map = asMap(parent)
+  return { ...map, [step.key]: writeCell(map[step.key], laterSteps, cell) }
+}
+
+function parseCell(cell: string): Json {
+  // kubectl prints maps and lists as Go does: `map[a:1]`, `[a b]`.
+  const isCollection = cell.startsWith('map[') || cell.startsWith('[')
+  return isCollection ? readGoValue(cell) : cell
 }

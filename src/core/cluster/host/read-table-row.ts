@@ -4,20 +4,31 @@ import type { ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'
 
+// Extracts facts about the host cluster from the default tables of kubectl and helm, such as that of
+// `kubectl get nodes`. Taints, parameters and labels that a table does not show stay unknown.
+
+type ObjectIdentity = Pick<FoundObject, 'name' | 'namespace' | 'release'>
+
+/** Matches a NAME cell. kubectl marks the default storage class there: `gp3 (default)`. */
+const nameCellPattern = /^(?<unmarkedName>.*?)(?<defaultMark> ?\(default\))?$/
+/** Matches the Helm release in a selector such as `app=vcluster,release=team-a`. */
+const releaseLabelPattern = /release=(?<release>[^,]+)/
+/** Matches the used amount and the quota of a resource: `requests.cpu: 1/4`. */
+const quotaEntryPattern = /^(?<resource>[^:]+): (?<used>[^/]*)\/(?<hard>.*)$/
+const nodeReadinessPattern = /^(?:NotReady|Ready|Unknown)$/
+/** Matches a version with all three numbers, such as `v1.33.2`. */
+const completeVersionPattern = /^v\d+\.\d+\.\d/
+
 /**
- * Extracts the facts about the host cluster from a row of a default table of kubectl or helm, such as that of
- * `kubectl get nodes`. Taints, parameters and labels that the table does not show stay unknown. Returns null
- * for other kinds.
+ * Converts a row to the object that it describes. Returns null for a kind that the host facts do not cover.
  */
 export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): FoundObject | null {
-  // kubectl marks the default storage class in its name: `gp3 (default)`.
-  const [, cell = '', defaultMark] = /^(.*?)( ?\(default\))?$/.exec(row['NAME'] ?? '') ?? []
-  const { kind: kindName, name } = identifyTableRow(cell, [...columns])
-  const kind = kindName === 'release' ? 'Release' : findHostKind(kindName)
+  const { unmarkedName = '', defaultMark } = nameCellPattern.exec(row['NAME'] ?? '')?.groups ?? {}
+  const { kind: lowerCaseKind, name } = identifyTableRow(unmarkedName, [...columns])
+  const isHelmRelease = lowerCaseKind === 'release'
+  const kind = isHelmRelease ? 'Release' : findHostKind(lowerCaseKind)
   if (kind === null || name === '') return null
   const identity = { name, namespace: row['NAMESPACE'] ?? '', release: row['RELEASE'] }
-  // READY is `2/3`: replicas for a workload, and containers for a pod.
-  const [ready = 0, replicas = 0] = (row['READY'] ?? '').split('/').map(Number)
   switch (kind) {
     case 'Node':
       return readNode(row, columns, identity)
@@ -26,32 +37,15 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
         ...identity,
         kind,
         isDefault: defaultMark !== undefined,
-        provisioner: row['PROVISIONER'],
-        binding: row['VOLUMEBINDINGMODE'],
-        expands: columns.has('ALLOWVOLUMEEXPANSION') ? row['ALLOWVOLUMEEXPANSION'] === 'true' : undefined,
+        ...readStorageClassFields(row, columns),
       }
     case 'ResourceQuota':
-      return { ...identity, kind, ...readQuota(row) }
+      return { ...identity, kind, ...readQuotaFields(row) }
     case 'StatefulSet':
     case 'Deployment':
-      return {
-        ...identity,
-        kind,
-        release: row['RELEASE'] ?? /release=([^,]+)/.exec(row['SELECTOR'] ?? '')?.[1],
-        chart: row['CHART'],
-        replicas,
-        ready,
-        images: row['IMAGES']?.split(','),
-      }
+      return { ...identity, kind, ...readWorkloadFields(row) }
     case 'Pod':
-      return {
-        ...identity,
-        kind,
-        node: row['NODE'],
-        ready: ready === replicas,
-        restarts: Number.parseInt(row['RESTARTS'] ?? '0', 10),
-        state: row['STATUS'],
-      }
+      return { ...identity, kind, ...readPodFields(row) }
     case 'PersistentVolumeClaim':
       return {
         ...identity,
@@ -62,6 +56,7 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
       }
     case 'Release':
       return { ...identity, kind, chart: row['CHART'] ?? '' }
+    // For the remaining kinds, only the name and the namespace are read.
     case 'CSIDriver':
     case 'PriorityClass':
     case 'IngressClass':
@@ -73,7 +68,41 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
   }
 }
 
-type ObjectIdentity = Pick<FoundObject, 'name' | 'namespace' | 'release'>
+function readStorageClassFields(row: CellsByColumn, columns: ReadonlySet<string>) {
+  const canExpandVolumes = row['ALLOWVOLUMEEXPANSION'] === 'true'
+  return {
+    provisioner: row['PROVISIONER'],
+    binding: row['VOLUMEBINDINGMODE'],
+    expands: columns.has('ALLOWVOLUMEEXPANSION') ? canExpandVolumes : undefined,
+  }
+}
+
+function readWorkloadFields(row: CellsByColumn) {
+  const replicaCounts = parseReadyCell(row)
+  return {
+    release: row['RELEASE'] ?? releaseLabelPattern.exec(row['SELECTOR'] ?? '')?.groups?.['release'],
+    chart: row['CHART'],
+    replicas: replicaCounts.total,
+    ready: replicaCounts.ready,
+    images: row['IMAGES']?.split(','),
+  }
+}
+
+function readPodFields(row: CellsByColumn) {
+  const containerCounts = parseReadyCell(row)
+  return {
+    node: row['NODE'],
+    ready: containerCounts.ready === containerCounts.total,
+    restarts: Number.parseInt(row['RESTARTS'] ?? '0', 10),
+    state: row['STATUS'],
+  }
+}
+
+/** Parses a READY cell such as `2/3`. */
+function parseReadyCell(row: CellsByColumn): { readonly ready: number; readonly total: number } {
+  const [ready = 0, total = 0] = (row['READY'] ?? '').split('/').map(Number)
+  return { ready, total }
+}
 
 function readNode(
   row: CellsByColumn,
@@ -82,28 +111,30 @@ function readNode(
 ): FoundObject | null {
   if (!columns.has('ROLES')) return null
   const states = (row['STATUS'] ?? '').split(',')
-  if (!states.some((state) => /^(?:NotReady|Ready|Unknown)$/.test(state))) return null
-  const image = row['OS-IMAGE']
+  if (!states.some((state) => nodeReadinessPattern.test(state))) return null
+  const osImage = row['OS-IMAGE']
   const version = row['VERSION']
+  const isZoneKnown = columns.has('ZONE') && !isZoneTruncated(row)
   return {
     ...identity,
     kind: 'Node',
-    zone: columns.has('ZONE') && !isZoneTruncated(row) ? (row['ZONE'] ?? null) : undefined,
+    // The zone is null if the node has none, and undefined if it is not known.
+    zone: isZoneKnown ? (row['ZONE'] ?? null) : undefined,
     ready: states.includes('Ready'),
     isCordoned: states.includes('SchedulingDisabled'),
     isControlPlane: /control-plane|master/.test(row['ROLES'] ?? ''),
-    os: image && (image.startsWith('Windows') ? 'windows' : 'linux'),
+    os: osImage && (osImage.startsWith('Windows') ? 'windows' : 'linux'),
     arch: row['ARCH'],
-    // The end of a line may be cut off, so only a version with all three numbers counts.
-    version: version && /^v\d+\.\d+\.\d/.test(version) ? version : undefined,
+    // The end of a line may be cut off, so only a complete version counts.
+    version: version && completeVersionPattern.test(version) ? version : undefined,
     // A virtual cluster shows such nodes in place of real ones.
-    isFake: image === 'Fake Kubernetes Image' ? true : undefined,
+    isFake: osImage === 'Fake Kubernetes Image' ? true : undefined,
   }
 }
 
 /**
- * A window may have cut the last column. Zones of AWS and Google Cloud end with a letter: `eu-west-1a`,
- * `europe-west4-c`.
+ * Checks whether a narrow terminal has cut the zone, which is the last column. Complete zones of AWS and
+ * Google Cloud end with a letter: `eu-west-1a`, `europe-west4-c`.
  */
 function isZoneTruncated({ ZONE: zone = '', VERSION: version = '' }: CellsByColumn): boolean {
   const endsWithSeparator = /[-_.]$/.test(zone)
@@ -113,15 +144,18 @@ function isZoneTruncated({ ZONE: zone = '', VERSION: version = '' }: CellsByColu
 }
 
 /** Parses cells such as `requests.cpu: 1/4, pods: 9/40`, which give the used amount and the quota. */
-function readQuota(row: CellsByColumn): { readonly hard: ResourceAmounts; readonly used: ResourceAmounts } {
-  const pairs = [row['REQUEST'], row['LIMIT']]
-    .flatMap((cell) => cell?.split(', ') ?? [])
-    .flatMap((text) => {
-      const [, resource, used, hard] = /^([^:]+): ([^/]*)\/(.*)$/.exec(text) ?? []
-      return resource === undefined ? [] : [{ resource, used: used ?? '', hard: hard ?? '' }]
-    })
-  return {
-    hard: Object.fromEntries(pairs.map(({ resource, hard }) => [resource, hard])),
-    used: Object.fromEntries(pairs.map(({ resource, used }) => [resource, used])),
+function readQuotaFields(row: CellsByColumn): {
+  readonly hard: ResourceAmounts
+  readonly used: ResourceAmounts
+} {
+  const entries = [row['REQUEST'], row['LIMIT']].flatMap((cell) => cell?.split(', ') ?? [])
+  const hardAmounts = new Map<string, string>()
+  const usedAmounts = new Map<string, string>()
+  for (const entry of entries) {
+    const { resource, used = '', hard = '' } = quotaEntryPattern.exec(entry)?.groups ?? {}
+    if (resource === undefined) continue
+    hardAmounts.set(resource, hard)
+    usedAmounts.set(resource, used)
   }
+  return { hard: Object.fromEntries(hardAmounts), used: Object.fromEntries(usedAmounts) }
 }

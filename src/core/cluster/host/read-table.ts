@@ -2,93 +2,107 @@ import { detectTableLayout, hasColumnGap, readTableCells, readTableHeading } fro
 import { joinWrappedLines } from './window-width.ts'
 
 // Splits a table that kubectl or helm has printed into cells. The terminal may have wrapped or cut its lines.
-// A "gap" is the run of spaces between two columns.
 
-/** The cells of a row by column. An empty one is missing. */
+/** The cells of a row by the title of their column. An empty cell is undefined. */
 export type CellsByColumn = Readonly<Record<string, string | undefined>>
 
 export interface PrintedTable {
-  /** Columns that were read completely. */
+  /** The titles of the columns that were read completely. */
   readonly columns: ReadonlySet<string>
-  /** Read one by one, because there can be too many. */
+  /** Each row object is only built when it is needed, so that the caller can stop if there are too many. */
   readonly rows: Iterable<CellsByColumn>
 }
 
-/** More than any output of kubectl has. */
-const maxColumns = 60
+/** A table whose lines are split into cells, but not checked yet. */
+interface CellGrid {
+  readonly titles: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** A row with fewer cells is only a part of a wrapped line. */
+  readonly minCellCount: number
+}
 
-/**
- * Whether a line is the header of a table: it starts with KIND, NAMESPACE or NAME, and has no lower-case
- * letters.
- */
-export const isTableHeader = (line: string): boolean =>
-  /^\s*(?:KIND|NAMESPACE|NAME)(?:\s|$)/.test(line) && !/[a-z]/.test(line)
+/** No output of kubectl has this many columns. */
+const maxColumnCount = 60
+const emptyTable: PrintedTable = { columns: new Set(), rows: [] }
+const firstTitlePattern = /^\s*(?:KIND|NAMESPACE|NAME)(?:\s|$)/
+const missingValuePattern = /^<(?:none|unset|unknown)>$/
 
 /**
  * Reads a table from its header and the lines below it. The table is empty if its lines do not fit together.
- * @param cutColumn column at which a window cut all lines; 0 if none did
+ * @param cutWidth the number of characters after which the terminal cut all lines, or 0 if it did not
  */
-export function readTable(lines: readonly string[], cutColumn: number): PrintedTable {
-  const [header = '', ...bodyLines] = joinWrappedLines(lines)
-  const heading = readTableHeading(header)
-  const { titles } = heading
-  if (titles.length < 2 || titles.length > maxColumns) return emptyTable
-  const hasTabs = header.includes('\t')
-  // A line that lacks the separators of the header is not a row.
-  const rows = bodyLines.filter((row) =>
-    hasTabs ? row.includes('\t') : hasColumnGap(row) || !hasColumnGap(header),
-  )
-  const layout = detectTableLayout(rows, heading)
-  const cells = rows.map((row) => readTableCells(row, heading, layout))
+export function readTable(lines: readonly string[], cutWidth: number): PrintedTable {
+  const grid = splitIntoCells(joinWrappedLines(lines), cutWidth)
+  if (grid === null) return emptyTable
+  // Only the wizard's own commands print KIND first. Their wrapped lines have been joined by that column, so
+  // no broken rows are expected.
+  const isWizardTable = grid.titles[0] === 'KIND'
+  if (!isWizardTable && hasBrokenRow(grid)) return emptyTable
+  return { columns: new Set(grid.titles), rows: iterateRows(grid) }
+}
+
+/** Checks whether a line starts with KIND, NAMESPACE or NAME, and has no lower-case letters. */
+export function isTableHeader(line: string): boolean {
+  return firstTitlePattern.test(line) && !/[a-z]/.test(line)
+}
+
+/** Returns null if the header has too few or too many titles for a table. */
+function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | null {
+  const [headerLine = '', ...bodyLines] = lines
+  const header = readTableHeading(headerLine)
+  const { titles } = header
+  if (titles.length < 2 || titles.length > maxColumnCount) return null
+  const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeader(line, headerLine))
+  const layout = detectTableLayout(rowLines, header)
+  const rows = rowLines.map((line) => readTableCells(line, header, layout))
+
   // With tabs, the last cell may be missing.
-  if (hasTabs) return buildTable(titles, cells, { minCells: titles.length - 1 })
+  if (headerLine.includes('\t')) return { titles, rows, minCellCount: titles.length - 1 }
   // With single spaces, each word is a cell, so any number of cells at the end may be missing.
-  if (!hasColumnGap(header)) return buildTable(titles, cells, { minCells: 1 })
-  // The last column of a cut table may hold half a word, so it is dropped.
-  const isCut =
-    layout === 'aligned' && cutColumn > 0 && [header, ...rows].some((row) => row.length === cutColumn)
-  return isCut
-    ? buildTable(
-        titles.slice(0, -1),
-        cells.map((row) => row.slice(0, -1)),
-      )
-    : buildTable(titles, cells)
+  if (!hasColumnGap(headerLine)) return { titles, rows, minCellCount: 1 }
+
+  const grid = { titles, rows, minCellCount: titles.length }
+  const areCellsBelowTitles = layout === 'aligned'
+  const hasCutLine = cutWidth > 0 && [headerLine, ...rowLines].some((line) => line.length === cutWidth)
+  // The last column of a cut table may hold half a word.
+  return areCellsBelowTitles && hasCutLine ? dropLastColumn(grid) : grid
 }
 
-const emptyTable: PrintedTable = { columns: new Set(), rows: [] }
-
-/**
- * Builds the table, or an empty one if a line was wrapped. The parts of such a line look like rows, but have
- * another number of cells, gaps within cells, or a name without the `kind/` prefix that the others have.
- */
-function buildTable(
-  columns: readonly string[],
-  rows: readonly (readonly string[])[],
-  { minCells = columns.length } = {},
-): PrintedTable {
-  const nameIndex = columns.indexOf('NAME')
-  const hasKind = rows[0]?.[nameIndex]?.includes('/')
-  const isIntactRow = (cells: readonly string[]): boolean =>
-    cells.length >= minCells &&
-    cells.length <= columns.length &&
-    /^\S/.test(cells[0] ?? '') &&
-    cells[nameIndex]?.includes('/') === hasKind &&
-    !cells.some(hasColumnGap)
-  // The wizard's own commands name the kind in the first column, so their rows need no such check.
-  return columns[0] === 'KIND' || rows.every(isIntactRow)
-    ? { columns: new Set(columns), rows: iterateRows(columns, rows) }
-    : emptyTable
+/** Checks whether a line separates cells as the header does: with tabs, or with several spaces. */
+function hasSeparatorsOfHeader(line: string, headerLine: string): boolean {
+  if (headerLine.includes('\t')) return line.includes('\t')
+  if (hasColumnGap(headerLine)) return hasColumnGap(line)
+  // The titles are separated by single spaces, so any line can be a row.
+  return true
 }
 
-function* iterateRows(
-  columns: readonly string[],
-  rows: readonly (readonly string[])[],
-): Generator<CellsByColumn> {
-  for (const cells of rows)
-    yield Object.fromEntries(columns.map((name, index) => [name, parseCell(cells[index])]))
+function dropLastColumn(grid: CellGrid): CellGrid {
+  const titles = grid.titles.slice(0, -1)
+  const rows = grid.rows.map((cells) => cells.slice(0, -1))
+  return { titles, rows, minCellCount: titles.length }
 }
 
-const parseCell = (cell = ''): string | undefined => {
+/** Checks whether a row is really a part of a wrapped line, which `joinWrappedLines` did not repair. */
+function hasBrokenRow({ titles, rows, minCellCount }: CellGrid): boolean {
+  const nameIndex = titles.indexOf('NAME')
+  const [firstRow = []] = rows
+  return rows.some((cells) => {
+    const hasValidCellCount = cells.length >= minCellCount && cells.length <= titles.length
+    const startsWithText = /^\S/.test(cells[0] ?? '')
+    // Either all names have a kind as their prefix, as in `pod/web-0`, or none has.
+    const isNamedLikeFirstRow = cells[nameIndex]?.includes('/') === firstRow[nameIndex]?.includes('/')
+    const hasSeparatorInCell = cells.some(hasColumnGap)
+    return !hasValidCellCount || !startsWithText || !isNamedLikeFirstRow || hasSeparatorInCell
+  })
+}
+
+function* iterateRows({ titles, rows }: CellGrid): Generator<CellsByColumn> {
+  for (const cells of rows) {
+    yield Object.fromEntries(titles.map((title, index) => [title, parseCell(cells[index])]))
+  }
+}
+
+function parseCell(cell = ''): string | undefined {
   const text = cell.trim()
-  return text === '' || /^<(?:none|unset|unknown)>$/.test(text) ? undefined : text
+  return text === '' || missingValuePattern.test(text) ? undefined : text
 }

@@ -2,17 +2,24 @@ import { t } from '../../../i18n/index.ts'
 import type { HostFacts, RunningPod, RunningVirtualCluster } from './host-facts.ts'
 import { computeQuorum } from '../topology/stores.ts'
 
-/**
- * The state that a running virtual cluster, as kubectl has shown it, would be in if some nodes of the host
- * cluster failed.
- */
+// Predicts whether the virtual clusters that kubectl has shown would keep working if nodes of the host
+// cluster failed.
+
+/** The health of a running virtual cluster after a node failure. */
 export interface RunningOutcome {
   readonly name: string
   readonly namespace: string
-  /** `partly`: it works, but pods are missing. `unknown`: the facts do not tell. */
+  /**
+   * `partly` means that it works although pods are missing, and `unknown` that the facts do not tell. These
+   * values appear in JSON output.
+   */
   readonly state: 'works' | 'partly' | 'down' | 'unknown'
   readonly text: string
 }
+
+type Health = Pick<RunningOutcome, 'state' | 'text'>
+
+const statesFromWorst = ['down', 'unknown', 'partly', 'works'] as const
 
 /**
  * Predicts the state of each virtual cluster if `failedNodes` fail in addition to the nodes that are already
@@ -23,43 +30,52 @@ export function predictRunningOutcomes(
   failedNodes: ReadonlySet<string>,
 ): readonly RunningOutcome[] | null {
   if (!virtualClusters || virtualClusters.length === 0) return null
-  const outcomes = virtualClusters.map((cluster) => ({
+  const predictions = virtualClusters.map((cluster) => ({
     name: cluster.name,
     namespace: cluster.namespace,
-    ...predictOutcome(cluster, failedNodes),
+    ...predictClusterHealth(cluster, failedNodes),
   }))
-  return statesFromWorst.flatMap((state) => outcomes.filter((outcome) => outcome.state === state))
+  return predictions.toSorted((a, b) => statesFromWorst.indexOf(a.state) - statesFromWorst.indexOf(b.state))
 }
 
-const statesFromWorst = ['down', 'unknown', 'partly', 'works'] as const
-
-function predictOutcome(
+function predictClusterHealth(
   { kind, replicas, etcd, pods }: RunningVirtualCluster,
   failedNodes: ReadonlySet<string>,
-): Pick<RunningOutcome, 'state' | 'text'> {
+): Health {
   if (replicas === null || !pods) return { state: 'unknown', text: t`Its pods were not read` }
   const countReadyPods = (role: RunningPod['role']): number =>
     pods.filter((pod) => pod.role === role && pod.ready && !failedNodes.has(pod.node ?? '')).length
   const readyReplicas = countReadyPods('control-plane')
   if (readyReplicas === 0) return { state: 'down', text: t`Down: no control-plane pod is left` }
   if (etcd) {
-    const readyMembers = countReadyPods('etcd')
-    const neededMembers = computeQuorum(etcd.replicas)
-    if (readyMembers < neededMembers)
-      return {
-        state: 'down',
-        text: t`Down: ${readyMembers} of ${etcd.replicas} etcd members left, ${neededMembers} needed`,
-      }
-    if (readyMembers < etcd.replicas)
-      return { state: 'partly', text: t`Works with ${readyMembers} of ${etcd.replicas} etcd members` }
+    const etcdProblem = findEtcdProblem(countReadyPods('etcd'), etcd.replicas)
+    if (etcdProblem) return etcdProblem
   }
   if (readyReplicas >= replicas) return { state: 'works', text: t`Works` }
-  // Only its values, which are not known here, would tell whether each replica is also an etcd member.
-  const hasQuorum = etcd !== null || kind === 'Deployment' || readyReplicas >= computeQuorum(replicas)
-  return hasQuorum
-    ? { state: 'partly', text: t`Works with ${readyReplicas} of ${replicas} replicas` }
-    : {
-        state: 'unknown',
-        text: t`${readyReplicas} of ${replicas} replicas left: down if it has embedded etcd`,
-      }
+  // With embedded etcd, each replica is an etcd member. A deployed etcd or a Deployment rules that out.
+  // Otherwise only the values would tell, and they are not known here.
+  const canHaveEmbeddedEtcd = etcd === null && kind !== 'Deployment'
+  const hasQuorum = readyReplicas >= computeQuorum(replicas)
+  if (canHaveEmbeddedEtcd && !hasQuorum) {
+    return {
+      state: 'unknown',
+      text: t`${readyReplicas} of ${replicas} replicas left: down if it has embedded etcd`,
+    }
+  }
+  return { state: 'partly', text: t`Works with ${readyReplicas} of ${replicas} replicas` }
+}
+
+/** Returns the health of a virtual cluster whose deployed etcd lacks members, or null if all are ready. */
+function findEtcdProblem(readyMembers: number, totalMembers: number): Health | null {
+  const neededMembers = computeQuorum(totalMembers)
+  if (readyMembers < neededMembers) {
+    return {
+      state: 'down',
+      text: t`Down: ${readyMembers} of ${totalMembers} etcd members left, ${neededMembers} needed`,
+    }
+  }
+  if (readyMembers < totalMembers) {
+    return { state: 'partly', text: t`Works with ${readyMembers} of ${totalMembers} etcd members` }
+  }
+  return null
 }

@@ -8,12 +8,31 @@ import { countHeaderLines } from './window-width.ts'
 // commands and messages.
 
 /** A part of a text with several outputs, and the commands and messages around them. */
-export type OutputPart =
-  | { readonly kind: 'json' | 'yaml'; readonly text: string }
-  /** `height`: lines of each row, if a terminal broke them. */
-  | { readonly kind: 'table'; readonly lines: readonly string[]; readonly height: number }
-  /** `next`: the line below it that is not empty. */
-  | { readonly kind: 'line'; readonly text: string; readonly next: string }
+export type OutputPart = { readonly kind: 'json' | 'yaml'; readonly text: string } | TablePart | LinePart
+
+interface TablePart {
+  readonly kind: 'table'
+  readonly lines: readonly string[]
+  /** This is more than 1 if a terminal has wrapped the table. It is measured at the header. */
+  readonly height: number
+}
+
+interface LinePart {
+  readonly kind: 'line'
+  readonly text: string
+  /**
+   * The next line that is not blank, which may be the result of a command. It is empty if none follows
+   * closely.
+   */
+  readonly next: string
+}
+
+interface ScannedPart {
+  /** This is null for a blank line. */
+  readonly part: OutputPart | null
+  /** The index of the first line after the part. */
+  readonly endIndex: number
+}
 
 /** The start of an error or warning of kubectl or helm. `E0102 ` and `W0102 ` start their log lines. */
 const messagePattern =
@@ -31,76 +50,120 @@ const yamlStartPattern = /^(?:---|apiVersion:|items:|kind:|- app_version:)/
 /** An indented line, a list item, a key, or an empty line. */
 const yamlLinePattern = /^(?:\s|- |[A-Za-z]+:|$)/
 
-/** Whether a line is not part of a table above it. */
-const endsTable = (line: string): boolean =>
-  line.trim() === '' ||
-  isTableHeader(line) ||
-  messagePattern.test(line) ||
-  startsWithPrompt(line) ||
-  listCommandPattern.test(line) ||
-  createClosingFenceTest(line) !== null
+const nonBreakingSpacePattern = /[\u00a0\u202f]/g
 
 /**
- * The header of the wizard's own kubectl commands wraps to at most this many lines, in a window with 40
- * columns.
+ * The header of the wizard's own kubectl commands wraps to at most this many lines, in a terminal that is 40
+ * characters wide.
  */
 const maxHeaderLines = 20
-
-/** Lines without the marks of a quoted mail or the indentation that all of them have. */
-function stripMargin(lines: readonly string[]): readonly string[] {
-  const nonEmptyLines = lines.filter((line) => line.trim() !== '')
-  if (nonEmptyLines.length > 0 && nonEmptyLines.every((line) => line.startsWith('>')))
-    return stripMargin(lines.map((line) => line.replace(/^> ?/, '')))
-  const margin = nonEmptyLines.reduce((minIndent, line) => Math.min(minIndent, line.search(/\S/)), Infinity)
-  return margin > 0 ? lines.map((line) => line.slice(margin)) : lines
-}
+/** The result of a command follows it after two blank lines at most. */
+const maxLinesUntilResult = 3
 
 /** Separates the outputs in a copied text. */
 export function splitOutputs(text: string): readonly OutputPart[] {
-  // Non-breaking spaces become plain ones. Lines are cleaned further only for tables, because quotes and
-  // backslashes are part of JSON and YAML.
-  const rawLines = stripMargin(removePasteMarks(text.replaceAll(/[\u00a0\u202f]/g, ' ')))
+  const pastedLines = removePasteMarks(text.replaceAll(nonBreakingSpacePattern, ' '))
+  const lines = stripMargin(pastedLines)
   const parts: OutputPart[] = []
-  let lineIndex = 0
-  /** Takes lines up to the first one that is not part of the output. */
-  const takeLines = (isPart: (line: string) => boolean): readonly string[] => {
-    const start = lineIndex
-    lineIndex++
-    while (lineIndex < rawLines.length && isPart(rawLines[lineIndex] ?? '')) lineIndex++
-    return rawLines.slice(start, lineIndex)
-  }
-  while (lineIndex < rawLines.length) {
-    const line = rawLines[lineIndex] ?? ''
-    const cleanLine = normalizeOutputLine(line)
-    if (indentedJsonStartPattern.test(line)) {
-      const jsonLines = takeLines((nextLine) => !indentedJsonEndPattern.test(nextLine))
-      parts.push({ kind: 'json', text: [...jsonLines, rawLines[lineIndex] ?? ''].join('\n') })
-      lineIndex++
-    } else if (compactJsonStartPattern.test(line)) {
-      // Compact JSON takes one line.
-      parts.push({ kind: 'json', text: line })
-      lineIndex++
-    } else if (yamlStartPattern.test(line))
-      parts.push({
-        kind: 'yaml',
-        text: takeLines((nextLine) => yamlLinePattern.test(nextLine)).join('\n'),
-      })
-    else if (isTableHeader(cleanLine)) {
-      const height = countHeaderLines(rawLines.slice(lineIndex, lineIndex + maxHeaderLines))
-      const headerEnd = lineIndex + height
-      // If lines are wrapped, the rest of one can begin with ">", or consist of spaces.
-      const lines =
-        height > 1
-          ? takeLines((nextLine) => lineIndex < headerEnd || nextLine.trim() === '' || !endsTable(nextLine))
-          : takeLines((nextLine) => !endsTable(normalizeOutputLine(nextLine))).map(normalizeOutputLine)
-      parts.push({ kind: 'table', lines, height })
-    } else {
-      lineIndex++
-      // A command's result follows it after two empty lines at most.
-      const nextLine = rawLines.slice(lineIndex, lineIndex + 3).find((laterLine) => laterLine.trim() !== '')
-      if (cleanLine.trim() !== '')
-        parts.push({ kind: 'line', text: cleanLine, next: normalizeOutputLine(nextLine ?? '') })
-    }
+  let startIndex = 0
+  while (startIndex < lines.length) {
+    const { part, endIndex } = scanPart(lines, startIndex)
+    if (part) parts.push(part)
+    startIndex = endIndex
   }
   return parts
+}
+
+/** Removes the `>` marks of a quoted mail, and the indentation that all lines share. */
+function stripMargin(lines: readonly string[]): readonly string[] {
+  const textLines = lines.filter((line) => !isBlank(line))
+  const isQuoted = textLines.length > 0 && textLines.every((line) => line.startsWith('>'))
+  if (isQuoted) return stripMargin(lines.map((line) => line.replace(/^> ?/, '')))
+  const margin = textLines.reduce((minIndent, line) => Math.min(minIndent, line.search(/\S/)), Infinity)
+  return margin > 0 ? lines.map((line) => line.slice(margin)) : lines
+}
+
+/**
+ * Reads the part that begins at `startIndex`. The lines of JSON and YAML are not normalized, because quotes
+ * and backslashes belong to their syntax.
+ */
+function scanPart(lines: readonly string[], startIndex: number): ScannedPart {
+  const firstLine = lines[startIndex] ?? ''
+  if (indentedJsonStartPattern.test(firstLine)) return scanIndentedJson(lines, startIndex)
+  if (compactJsonStartPattern.test(firstLine)) {
+    return { part: { kind: 'json', text: firstLine }, endIndex: startIndex + 1 }
+  }
+  if (yamlStartPattern.test(firstLine)) return scanYaml(lines, startIndex)
+  if (isTableHeader(normalizeOutputLine(firstLine))) return scanTable(lines, startIndex)
+  return scanSingleLine(lines, startIndex)
+}
+
+function scanIndentedJson(lines: readonly string[], startIndex: number): ScannedPart {
+  const closingIndex = findLineIndex(lines, startIndex + 1, (line) => indentedJsonEndPattern.test(line))
+  const jsonLines = [...lines.slice(startIndex, closingIndex), lines[closingIndex] ?? '']
+  return { part: { kind: 'json', text: jsonLines.join('\n') }, endIndex: closingIndex + 1 }
+}
+
+function scanYaml(lines: readonly string[], startIndex: number): ScannedPart {
+  const endIndex = findLineIndex(lines, startIndex + 1, (line) => !yamlLinePattern.test(line))
+  return { part: { kind: 'yaml', text: lines.slice(startIndex, endIndex).join('\n') }, endIndex }
+}
+
+function scanTable(lines: readonly string[], startIndex: number): ScannedPart {
+  const headerLineCount = countHeaderLines(lines.slice(startIndex, startIndex + maxHeaderLines))
+  const isWrapped = headerLineCount > 1
+  const endIndex = findLineIndex(
+    lines,
+    startIndex + headerLineCount,
+    isWrapped ? endsWrappedTable : endsUnwrappedTable,
+  )
+  const tableLines = lines.slice(startIndex, endIndex)
+  // A wrapped table is not normalized, because the rest of a row can begin with ">" like a quoted line.
+  const part: TablePart = {
+    kind: 'table',
+    lines: isWrapped ? tableLines : tableLines.map(normalizeOutputLine),
+    height: headerLineCount,
+  }
+  return { part, endIndex }
+}
+
+function scanSingleLine(lines: readonly string[], startIndex: number): ScannedPart {
+  const text = normalizeOutputLine(lines[startIndex] ?? '')
+  const endIndex = startIndex + 1
+  if (isBlank(text)) return { part: null, endIndex }
+  const nextLine = lines.slice(endIndex, endIndex + maxLinesUntilResult).find((line) => !isBlank(line))
+  return { part: { kind: 'line', text, next: normalizeOutputLine(nextLine ?? '') }, endIndex }
+}
+
+/**
+ * Returns the index of the first matching line from `startIndex` on, or the number of lines if none matches.
+ */
+function findLineIndex(
+  lines: readonly string[],
+  startIndex: number,
+  isMatch: (line: string) => boolean,
+): number {
+  let index = startIndex
+  while (index < lines.length && !isMatch(lines[index] ?? '')) index++
+  return index
+}
+
+function endsUnwrappedTable(line: string): boolean {
+  const normalizedLine = normalizeOutputLine(line)
+  return isBlank(normalizedLine) || startsOtherPart(normalizedLine)
+}
+
+/** A blank line does not end a wrapped table, because the rest of a row can consist of spaces. */
+function endsWrappedTable(line: string): boolean {
+  return !isBlank(line) && startsOtherPart(line)
+}
+
+function startsOtherPart(line: string): boolean {
+  const isCommand = startsWithPrompt(line) || listCommandPattern.test(line)
+  const isCodeFence = createClosingFenceTest(line) !== null
+  return isTableHeader(line) || messagePattern.test(line) || isCommand || isCodeFence
+}
+
+function isBlank(line: string): boolean {
+  return line.trim() === ''
 }

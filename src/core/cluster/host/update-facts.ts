@@ -1,28 +1,43 @@
 import { findPlatform } from './find-platform.ts'
-import type { HostFacts } from './host-facts.ts'
+import type { HostFacts, RunningVirtualCluster } from './host-facts.ts'
+
+// Merges the facts about a host cluster when the user pastes more output of kubectl.
 
 /**
- * Merges the facts about a host cluster when the user pastes more output of kubectl. Lists that the new
- * output has replace the old ones; the others are kept. If only one of the outputs came from inside a virtual
- * cluster, the old facts are dropped.
+ * Replaces the old facts that the new output shows, and keeps the other old facts. If only one of the two
+ * outputs came from inside a virtual cluster, all old facts are dropped.
  */
 export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFacts {
-  if (newFacts.nodes && oldFacts.nodes && oldFacts.isVirtual !== newFacts.isVirtual) return newFacts
+  // It is the nodes that show whether an output came from inside a virtual cluster.
+  const doBothListNodes = Boolean(newFacts.nodes && oldFacts.nodes)
+  const isOtherCluster = doBothListNodes && oldFacts.isVirtual !== newFacts.isVirtual
+  if (isOtherCluster) return newFacts
   // A field is null if the new output did not show it.
-  const readFields = Object.fromEntries(Object.entries(newFacts).filter(([, value]) => value !== null))
-  const facts: HostFacts = { ...oldFacts, ...readFields }
-  const unreadyNodes = new Set(facts.nodes?.filter(({ ready }) => !ready).map(({ name }) => name))
-  // A pod on a node that no longer answers is not ready, whatever its own status says.
+  const knownNewFacts = Object.fromEntries(Object.entries(newFacts).filter(([, value]) => value !== null))
+  const facts: HostFacts = { ...oldFacts, ...knownNewFacts }
+  // The range of Kubernetes versions is that of the kubelets, so it must come from the same output as the
+  // nodes.
+  const kubeletVersionRange = newFacts.nodes ? newFacts.kubernetes : oldFacts.kubernetes
+  const unreadyNodeNames = new Set(facts.nodes?.filter(({ ready }) => !ready).map(({ name }) => name))
+  const virtualClusters = facts.virtualClusters?.map((cluster) =>
+    correctPodReadiness(cluster, unreadyNodeNames),
+  )
   return {
     ...facts,
     platform: findPlatform(facts),
-    kubernetes: (newFacts.nodes ? newFacts : oldFacts).kubernetes,
-    virtualClusters:
-      facts.virtualClusters?.map((cluster) => ({
-        ...cluster,
-        pods:
-          cluster.pods?.map((pod) => ({ ...pod, ready: pod.ready && !unreadyNodes.has(pod.node ?? '') })) ??
-          null,
-      })) ?? null,
+    kubernetes: kubeletVersionRange,
+    virtualClusters: virtualClusters ?? null,
   }
+}
+
+/** A pod on a node that no longer answers is not ready, whatever its own status says. */
+function correctPodReadiness(
+  cluster: RunningVirtualCluster,
+  unreadyNodeNames: ReadonlySet<string>,
+): RunningVirtualCluster {
+  const pods = cluster.pods?.map((pod) => ({
+    ...pod,
+    ready: pod.ready && !unreadyNodeNames.has(pod.node ?? ''),
+  }))
+  return { ...cluster, pods: pods ?? null }
 }

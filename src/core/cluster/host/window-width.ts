@@ -2,96 +2,146 @@ import { isRowAligned, readTableHeading } from '../../text/tables/table.ts'
 import { hasColumns, hostColumns, runningColumns } from './columns.ts'
 import { isHostKind } from './kinds.ts'
 
-// Repairs kubectl tables that a narrow terminal has wrapped or cut. "Our commands" are the two
-// `kubectl get -o custom-columns` commands that the wizard asks the user to run; their first column is KIND.
+// Repairs kubectl tables that a narrow terminal has wrapped or cut. The wizard asks the user to run two
+// `kubectl get -o custom-columns` commands. Their tables are easier to repair than default tables, because
+// each row begins with its kind.
+
+/** The consecutive lines into which the terminal has wrapped the header or one row. */
+type LineGroup = readonly string[]
 
 /** The maximum size of a table whose lines are joined, including the padding. */
 const maxJoinedChars = 16 * 1024 * 1024
 
 /**
- * Joins the lines that a terminal or tmux has wrapped at its width, where it may have dropped spaces. Returns
- * no lines if it is not clear which ones belong together.
+ * Titles are three spaces apart, so a wrapped header can have lost up to three spaces at the end of a line.
+ */
+const possibleLostSpaceCounts = [0, 1, 2, 3]
+
+/**
+ * Matches the rest of a version or zone, which is in the last column of default tables: one word with a digit
+ * or hyphen, such as `st-1a`.
+ */
+const lastCellRestPattern = /^[\w.+-]*[\d-][\w.+-]*\s*$/
+/** Matches the last title of each of the wizard's two tables. */
+const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES)\s*$/
+
+/**
+ * Joins the lines that a terminal or tmux has wrapped at its width, where it may have dropped spaces. A table
+ * that is too large to repair is returned unchanged.
  */
 export function joinWrappedLines(lines: readonly string[]): readonly string[] {
-  const [header = '', secondLine = ''] = lines
-  const isOurCommand = isOurHeader(header)
-  // Column titles are in capitals, so a second line without lower-case letters may be the rest of the header.
-  const mayContinueHeader = isOurCommand
-    ? lines.length > 1 && !startsRow(secondLine)
-    : /[A-Z]/.test(secondLine)
-  const isHeaderWrapped = mayContinueHeader && !/[a-z]/.test(secondLine)
-  const width = lines.reduce((maxLength, { length }) => Math.max(maxLength, length), 0)
+  const width = getMaxLineLength(lines)
   if (width * lines.length > maxJoinedChars) return lines
-
-  // Group the lines that belong to one row.
-  const isContinuation = (line: string, previousLine = ''): boolean =>
-    isOurCommand
-      ? isHeaderWrapped && !startsRow(line)
-      : previousLine.length === width && (isHeaderWrapped || isRestOfLastColumn(line))
-  const lineGroups: string[][] = []
-  for (const [index, line] of lines.entries()) {
-    if (index > 0 && isContinuation(line, lines[index - 1])) lineGroups.at(-1)?.push(line)
-    else lineGroups.push([line])
-  }
-  const headerLineCount = lineGroups[0]?.length ?? 0
-  if (!isOurCommand && lineGroups.some(({ length }) => length < headerLineCount)) return []
-
-  // Join each group, and restore the spaces that were dropped at the ends of its lines.
-  const joinGroups = (extraWidth: number): readonly string[] =>
-    lineGroups.map((group) =>
-      group
-        .map((part, index) => (index < group.length - 1 ? part.padEnd(width + extraWidth) : part))
-        .join(''),
-    )
-  if (!isOurCommand || !isHeaderWrapped) return joinGroups(0)
-  // If the spaces at the end of all lines are missing, the window was wider than the longest one.
-  const possibleExtraWidths = [0, 1, 2, 3]
-  return possibleExtraWidths.map(joinGroups).find(isCompleteTable) ?? joinGroups(0)
+  const [header = ''] = lines
+  return isWizardHeader(header) ? joinWizardTable(lines, width) : joinDefaultTable(lines, width)
 }
 
-/** Whether all columns of one of our commands are there, and each cell begins below its name. */
-function isCompleteTable([header = '', ...rows]: readonly string[]): boolean {
-  const heading = readTableHeading(header)
-  const columns = new Set(heading.titles)
-  const isOurCommand = hasColumns(columns, hostColumns) || hasColumns(columns, runningColumns)
-  return isOurCommand && rows.every((row) => isRowAligned(row, heading))
+function joinWizardTable(lines: readonly string[], width: number): readonly string[] {
+  const secondLine = lines[1]
+  const isHeaderWrapped = secondLine !== undefined && !startsWithKind(secondLine) && !hasLowerCase(secondLine)
+  if (!isHeaderWrapped) return lines
+  const groups = groupLines(lines, (line) => !startsWithKind(line))
+  // If all lines have lost spaces at their end, the terminal was wider than the longest line.
+  const candidateTables = possibleLostSpaceCounts.map((spaceCount) => joinGroups(groups, width + spaceCount))
+  return candidateTables.find(isCompleteWizardTable) ?? joinGroups(groups, width)
 }
 
 /**
- * Whether a line looks like the rest of a version or zone, which is in the last column of tables: one word
- * with a digit or hyphen, such as `st-1a`.
+ * Joins the lines of a table such as that of `kubectl get nodes`. Returns no lines if it is not clear which
+ * lines belong together.
  */
-const isRestOfLastColumn = (line: string): boolean => /^[\w.+-]*[\d-][\w.+-]*\s*$/.test(line)
+function joinDefaultTable(lines: readonly string[], width: number): readonly string[] {
+  const secondLine = lines[1] ?? ''
+  // Only titles are written entirely in capitals.
+  const isHeaderWrapped = /[A-Z]/.test(secondLine) && !hasLowerCase(secondLine)
+  const groups = groupLines(lines, (line, previousLine) => {
+    const isPreviousLineFull = previousLine.length === width
+    return isPreviousLineFull && (isHeaderWrapped || lastCellRestPattern.test(line))
+  })
+  // A row is about as long as the header. If it has fewer lines, one of its line breaks was probably not
+  // recognised.
+  const headerLineCount = groups[0]?.length ?? 0
+  const hasIncompleteRow = groups.some((group) => group.length < headerLineCount)
+  return hasIncompleteRow ? [] : joinGroups(groups, width)
+}
 
-/** Whether a line is the header of one of our commands. */
-const isOurHeader = (line: string): boolean => line.startsWith('KIND')
+function groupLines(
+  lines: readonly string[],
+  isContinuation: (line: string, previousLine: string) => boolean,
+): readonly LineGroup[] {
+  const groups: string[][] = []
+  let previousLine = ''
+  for (const line of lines) {
+    const currentGroup = groups.at(-1)
+    if (currentGroup && isContinuation(line, previousLine)) currentGroup.push(line)
+    else groups.push([line])
+    previousLine = line
+  }
+  return groups
+}
 
-/** Each row of our commands begins with its kind. */
-const startsRow = (line: string): boolean => isHostKind(/^\w*/.exec(line)?.[0] ?? '')
+/** Joins each group into one line, and restores the spaces that were dropped at the line breaks. */
+function joinGroups(groups: readonly LineGroup[], terminalWidth: number): readonly string[] {
+  return groups.map((group) => {
+    const paddedLines = group.slice(0, -1).map((line) => line.padEnd(terminalWidth))
+    const lastLine = group.at(-1) ?? ''
+    return paddedLines.join('') + lastLine
+  })
+}
 
 /**
- * How many lines the header of one of our commands takes, if a terminal broke it; 1 for other tables.
- * @param lines from the header on
+ * Checks whether all columns of one of the wizard's tables are there, and each cell begins below its title.
+ */
+function isCompleteWizardTable([headerLine = '', ...rows]: readonly string[]): boolean {
+  const header = readTableHeading(headerLine)
+  const titles = new Set(header.titles)
+  const hasAllColumns = hasColumns(titles, hostColumns) || hasColumns(titles, runningColumns)
+  return hasAllColumns && rows.every((row) => isRowAligned(row, header))
+}
+
+/**
+ * Counts the lines into which a terminal has wrapped the header of one of the wizard's tables. Returns 1 for
+ * any other table.
+ * @param lines the lines from the start of the header on
  */
 export function countHeaderLines(lines: readonly string[]): number {
-  const [header = ''] = lines
-  if (!isOurHeader(header)) return 1
-  let text = ''
+  const [firstLine = ''] = lines
+  if (!isWizardHeader(firstLine)) return 1
+  let header = ''
   for (const [index, line] of lines.entries()) {
-    if (/[a-z]/.test(line) || (index > 0 && isOurHeader(line))) return 1
-    text += line
-    // These are the last columns of the two commands.
-    if (/(?:PARAMETERS|IMAGES)\s*$/.test(text)) return index + 1
+    const startsNextTable = index > 0 && isWizardHeader(line)
+    if (hasLowerCase(line) || startsNextTable) return 1
+    header += line
+    if (lastWizardTitlePattern.test(header)) return index + 1
   }
   return 1
 }
 
 /**
- * Finds the column at which all lines were cut, as `less -S` and small windows do; returns 0 if there is
- * none. The sign is that several tables are equally wide. Text that touches this column may be half a word.
+ * Finds the number of characters after which all lines were cut, as `less -S` and narrow terminals do.
+ * Returns 0 if they were not cut.
  */
 export function findCutColumn(tables: readonly (readonly string[])[]): number {
-  const maxWidth = tables.flat().reduce((maxLength, { length }) => Math.max(maxLength, length), 0)
-  const widestTables = tables.filter((lines) => lines.some(({ length }) => length === maxWidth))
-  return new Set(widestTables.map(([header]) => header)).size > 1 ? maxWidth : 0
+  const maxWidth = getMaxLineLength(tables.flat())
+  const widestTables = tables.filter((lines) => lines.some((line) => line.length === maxWidth))
+  // Tables with different headers are rarely equally wide by chance, unlike two copies of the same table.
+  const distinctHeaders = new Set(widestTables.map(([header]) => header))
+  return distinctHeaders.size > 1 ? maxWidth : 0
+}
+
+function getMaxLineLength(lines: readonly string[]): number {
+  return lines.reduce((maxLength, line) => Math.max(maxLength, line.length), 0)
+}
+
+function isWizardHeader(line: string): boolean {
+  return line.startsWith('KIND')
+}
+
+function startsWithKind(line: string): boolean {
+  const firstWord = /^\w*/.exec(line)?.[0] ?? ''
+  return isHostKind(firstWord)
+}
+
+function hasLowerCase(line: string): boolean {
+  return /[a-z]/.test(line)
 }

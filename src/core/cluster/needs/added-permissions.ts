@@ -13,53 +13,69 @@ export interface Permission {
   readonly group: string
   /** As in a role: `ingresses`, `nodes/proxy`. */
   readonly resource: string
-  /** It holds only for objects with certain names. */
+  /** Whether the rule has `resourceNames`. */
   readonly isNamed: boolean
 }
 
-const readStrings = (rule: JsonObject, key: string): readonly string[] =>
-  read.list(rule, [key]).filter((item) => typeof item === 'string')
+const readVerbs = new Set(['get', 'list', 'watch'])
+/** Matches the chart's `templates/role.yaml` and `templates/clusterrole.yaml`. */
+const roleTemplatePattern = /^templates\/(?:cluster)?role\.yaml$/
 
-function* expandRule(rule: JsonObject, scope: Permission['scope']): Generator<Permission> {
-  const verbs = readStrings(rule, 'verbs')
-  if (verbs.length === 0) return
-  const access = verbs.every((verb) => ['get', 'list', 'watch'].includes(verb)) ? 'read' : 'write'
-  const isNamed = readStrings(rule, 'resourceNames').length > 0
-  for (const group of readStrings(rule, 'apiGroups'))
-    for (const resource of readStrings(rule, 'resources')) yield { scope, access, group, resource, isNamed }
+/**
+ * Lists the permissions that the new manifests grant and the old ones do not. A permission that a wider one
+ * includes is left out.
+ */
+export function listAddedPermissions(
+  oldManifests: readonly Manifest[],
+  newManifests: readonly Manifest[],
+): readonly Permission[] {
+  const oldPermissions = listHostPermissions(oldManifests)
+  let addedPermissions: readonly Permission[] = []
+  for (const permission of listHostPermissions(newManifests)) {
+    const knownPermissions = [...oldPermissions, ...addedPermissions]
+    const isAlreadyGranted = knownPermissions.some((other) => includesPermission(other, permission))
+    if (isAlreadyGranted) continue
+    // This permission replaces the narrower ones that were added before it.
+    const remainingPermissions = addedPermissions.filter((other) => !includesPermission(permission, other))
+    addedPermissions = [...remainingPermissions, permission]
+  }
+  return addedPermissions
 }
 
 /**
- * The permissions in the Role and the ClusterRole of the control plane. With synced namespaces, its Role is a
- * ClusterRole too.
+ * Lists the permissions in the Role and the ClusterRole of the control plane. With synced namespaces, its
+ * Role is a ClusterRole too.
  */
-export const listHostPermissions = (manifests: readonly Manifest[]): readonly Permission[] =>
-  manifests.flatMap(({ source, object }) => {
-    if (!object || !/^templates\/(?:cluster)?role\.yaml$/.test(source)) return []
+export function listHostPermissions(manifests: readonly Manifest[]): readonly Permission[] {
+  return manifests.flatMap(({ source, object }) => {
+    if (!object || !roleTemplatePattern.test(source)) return []
     const scope = object['kind'] === 'ClusterRole' ? 'cluster' : 'namespace'
     return read.objectList(object, ['rules']).flatMap((rule) => [...expandRule(rule, scope)])
   })
+}
 
-/** Checks whether the first permission includes the second. */
-const covers = (wide: Permission, narrow: Permission): boolean =>
-  [narrow.group, '*'].includes(wide.group) &&
-  [narrow.resource, '*'].includes(wide.resource) &&
-  [narrow.scope, 'cluster'].includes(wide.scope) &&
-  [narrow.access, 'write'].includes(wide.access) &&
-  (narrow.isNamed || !wide.isNamed)
+/** Yields one permission for each combination of API group and resource in an RBAC rule. */
+function* expandRule(rule: JsonObject, scope: Permission['scope']): Generator<Permission> {
+  const verbs = getStringList(rule, 'verbs')
+  if (verbs.length === 0) return
+  const access = verbs.every((verb) => readVerbs.has(verb)) ? 'read' : 'write'
+  const hasResourceNames = getStringList(rule, 'resourceNames').length > 0
+  for (const group of getStringList(rule, 'apiGroups')) {
+    for (const resource of getStringList(rule, 'resources')) {
+      yield { scope, access, group, resource, isNamed: hasResourceNames }
+    }
+  }
+}
 
-/**
- * Lists the permissions that `after` has and `before` lacks. A permission that a wider one includes is left
- * out.
- */
-export function listAddedPermissions(
-  before: readonly Manifest[],
-  after: readonly Manifest[],
-): readonly Permission[] {
-  const oldPermissions = listHostPermissions(before)
-  let added: readonly Permission[] = []
-  for (const permission of listHostPermissions(after))
-    if (![...oldPermissions, ...added].some((other) => covers(other, permission)))
-      added = [...added.filter((other) => !covers(permission, other)), permission]
-  return added
+function getStringList(rule: JsonObject, key: string): readonly string[] {
+  return read.list(rule, [key]).filter((item) => typeof item === 'string')
+}
+
+function includesPermission(wide: Permission, narrow: Permission): boolean {
+  const includesGroup = wide.group === '*' || wide.group === narrow.group
+  const includesResource = wide.resource === '*' || wide.resource === narrow.resource
+  const includesScope = wide.scope === 'cluster' || wide.scope === narrow.scope
+  const includesAccess = wide.access === 'write' || wide.access === narrow.access
+  const includesNames = !wide.isNamed || narrow.isNamed
+  return includesGroup && includesResource && includesScope && includesAccess && includesNames
 }

@@ -1,12 +1,15 @@
-import type { HostFacts } from '../host/host-facts.ts'
-import type { RequiredHostObject } from './check.ts'
+import type { HostFacts, HostNode } from '../host/host-facts.ts'
+import type { LabelRequirement, RequiredHostObject } from './check.ts'
 import { meetsLabels } from './node-labels.ts'
 
-// Checks a requirement of the values, such as "the storage class gp3 exists", against the facts that were
-// read from the host cluster. Every answer is true, false, or null if the facts do not tell.
+// Checks an object that the values require, such as the storage class gp3, against the facts that were read
+// from the host cluster. Every result is true, false, or null if the facts do not tell.
 
-/** For each cluster-scoped kind, the names of its objects in the host cluster's facts. */
-const nameReaders: Readonly<Record<string, (host: HostFacts) => readonly string[] | undefined | null>> = {
+/** The names are null or undefined if the objects of that kind were not read. */
+type ObjectNames = readonly string[] | undefined | null
+
+/** For each cluster-scoped kind, this lists the names of its objects in the host cluster's facts. */
+const nameReaders: Readonly<Record<string, (host: HostFacts) => ObjectNames>> = {
   CSIDriver: ({ csiDrivers }) => csiDrivers,
   IngressClass: ({ ingressClasses }) => ingressClasses,
   Namespace: ({ namespaces }) => namespaces?.map(({ name }) => name),
@@ -15,72 +18,100 @@ const nameReaders: Readonly<Record<string, (host: HostFacts) => readonly string[
   StorageClass: ({ storageClasses }) => storageClasses?.map(({ name }) => name),
 }
 
-const listObjectNames = (host: HostFacts, kind: string): readonly string[] | undefined | null =>
-  Object.hasOwn(nameReaders, kind) ? nameReaders[kind]?.(host) : null
-
-/**
- * Checks whether the host cluster meets a requirement.
- * @param releaseNamespace need not exist yet, because the installation creates it
- */
+/** Checks whether the host cluster has the required object. */
 export function isHostNeedMet(
   host: HostFacts | null,
-  need: RequiredHostObject,
+  requiredObject: RequiredHostObject,
   releaseNamespace: string,
 ): boolean | null {
-  const { kind, name, namespace } = need
+  const { kind, name, namespace } = requiredObject
   if (!host) return null
-  // The facts do not list namespaced objects. We can only tell that one is missing because its whole
-  // namespace is.
-  if (namespace !== null) {
-    const isNamespaceMissing =
-      namespace !== releaseNamespace && listObjectNames(host, 'Namespace')?.includes(namespace) === false
-    return isNamespaceMissing ? false : null
-  }
-  // A kind such as `StorageClassList` asks for any object, and a StorageClass without a name for the default
-  // class.
-  if (kind.endsWith('List')) return hasAnyObject(host, need)
-  if (kind === 'Node') return hasMatchingNodes(host, need)
-  if (kind === 'StorageClass' && name === '')
-    return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
+  if (namespace !== null) return checkNamespacedObject(host, namespace, releaseNamespace)
+  // For example, the kind `StorageClassList` asks for any storage class.
+  const isAnyObjectEnough = kind.endsWith('List')
+  if (isAnyObjectEnough) return checkAnyObjectExists(host, requiredObject)
+  if (kind === 'Node') return checkNodes(host, requiredObject)
+  const isDefaultStorageClass = kind === 'StorageClass' && name === ''
+  if (isDefaultStorageClass) return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
   return listObjectNames(host, kind)?.includes(name) ?? null
 }
 
-/** Whether any object of a kind exists. The facts do not contain the labels of classes. */
-function hasAnyObject(host: HostFacts, { kind, labels }: RequiredHostObject): boolean | null {
-  // The built-in `system-` priority classes do not count.
-  const names = listObjectNames(host, kind.replace(/List$/, ''))?.filter(
-    (name) => kind !== 'PriorityClassList' || !name.startsWith('system-'),
-  )
-  if (!names) return null
-  if (names.length > 0) return labels ? null : true
-  // The Ingress controller of GKE has no class.
-  return kind === 'IngressClassList' && host.platform === 'gke' && !labels ? null : false
+/**
+ * The facts do not list namespaced objects, so an object is only known to be missing if its whole namespace
+ * is.
+ */
+function checkNamespacedObject(host: HostFacts, namespace: string, releaseNamespace: string): false | null {
+  // The namespace of the release need not exist yet, because the installation creates it.
+  if (namespace === releaseNamespace) return null
+  const isNamespaceMissing = listObjectNames(host, 'Namespace')?.includes(namespace) === false
+  return isNamespaceMissing ? false : null
 }
 
-/**
- * Checks the labels of the nodes. `labels` lists alternatives. With `isForAll`, every node must match one;
- * otherwise `count` nodes, or with `countsEachZoneOnce` nodes in `count` zones.
- */
-function hasMatchingNodes(
-  { nodes }: HostFacts,
-  { labels = [], appliesToEveryNode = false, minNodeCount = 1, countsEachZoneOnce }: RequiredHostObject,
+function checkAnyObjectExists(
+  host: HostFacts,
+  { kind: listKind, labels }: RequiredHostObject,
 ): boolean | null {
+  const kind = listKind.replace(/List$/, '')
+  const names = listObjectNames(host, kind)
+  if (!names) return null
+  const isBuiltIn = (name: string): boolean => kind === 'PriorityClass' && name.startsWith('system-')
+  const hasObject = names.some((name) => !isBuiltIn(name))
+  if (labels) {
+    // The facts do not contain the labels of classes, so it is unknown whether an existing class matches.
+    return hasObject ? null : false
+  }
+  if (hasObject) return true
+  const hasIngressControllerWithoutClass = kind === 'IngressClass' && host.platform === 'gke'
+  return hasIngressControllerWithoutClass ? null : false
+}
+
+/** Checks whether enough nodes, or all nodes, have the required labels. */
+function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null
-  const answers = nodes.map((node) => {
-    const matches = labels.map((requirements) => meetsLabels(node, requirements))
-    if (matches.includes(true)) return true
-    return matches.includes(null) ? null : false
-  })
+  const {
+    labels: alternativeSelectors = [],
+    appliesToEveryNode,
+    minNodeCount = 1,
+    countsEachZoneOnce,
+  } = requiredNodes
+  const matchingNodes: HostNode[] = []
+  const possiblyMatchingNodes: HostNode[] = []
+  for (const node of nodes) {
+    const isMatch = checkAnySelectorMatches(node, alternativeSelectors)
+    if (isMatch === true) matchingNodes.push(node)
+    if (isMatch !== false) possiblyMatchingNodes.push(node)
+  }
   if (appliesToEveryNode) {
-    if (answers.every((answer) => answer === true)) return true
-    return answers.every((answer) => answer === false) ? false : null
+    if (matchingNodes.length === nodes.length) return true
+    // The check only fails if no node can match. A mix of matching and other nodes is left undecided.
+    return possiblyMatchingNodes.length === 0 ? false : null
   }
-  const countMatches = (countedAnswers: readonly (boolean | null)[]): number => {
-    const matchingNodes = nodes.filter((_, index) => countedAnswers.includes(answers[index] ?? null))
-    // Nodes in the same zone count once. A node without a zone counts by itself.
-    return new Set(matchingNodes.map((node) => (countsEachZoneOnce && node.zone ? node.zone : node))).size
+  const count = (countedNodes: readonly HostNode[]): number =>
+    countsEachZoneOnce ? countZones(countedNodes) : countedNodes.length
+  if (count(matchingNodes) >= minNodeCount) return true
+  return count(possiblyMatchingNodes) >= minNodeCount ? null : false
+}
+
+function checkAnySelectorMatches(
+  node: HostNode,
+  selectors: readonly (readonly LabelRequirement[])[],
+): boolean | null {
+  const results = selectors.map((selector) => meetsLabels(node, selector))
+  if (results.includes(true)) return true
+  return results.includes(null) ? null : false
+}
+
+/** Counts the zones of the nodes. A node without a zone counts as a zone of its own. */
+function countZones(nodes: readonly HostNode[]): number {
+  const zones = new Set<string>()
+  let zonelessNodeCount = 0
+  for (const { zone } of nodes) {
+    if (zone) zones.add(zone)
+    else zonelessNodeCount++
   }
-  if (countMatches([true]) >= minNodeCount) return true
-  // There may still be enough among the nodes whose labels are unknown.
-  return countMatches([true, null]) >= minNodeCount ? null : false
+  return zones.size + zonelessNodeCount
+}
+
+function listObjectNames(host: HostFacts, kind: string): ObjectNames {
+  return Object.hasOwn(nameReaders, kind) ? nameReaders[kind]?.(host) : null
 }

@@ -1,4 +1,6 @@
 import { t } from '../../../i18n/index.ts'
+import type { JsonObject } from '../../text/json.ts'
+import type { Release } from '../../config.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { ApiFile } from '../topology/api-flags.ts'
@@ -6,29 +8,40 @@ import { paths } from '../topology/paths.ts'
 import { type HostCheck, buildNamespacedObjectCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
 
+// The Kubernetes API server can read a file of the user, such as an audit policy, from a ConfigMap. This file
+// builds the check that this ConfigMap exists in the host cluster.
+
 /**
- * The API server can read a file of the user, such as an audit policy, from a ConfigMap. If the values mount
- * it, the returned function adds the check that the ConfigMap exists in the host cluster, with the command
- * that creates it.
+ * Creates a function that lists the check for the file's ConfigMap, or no check if the values do not mount
+ * the file.
  */
-export const createApiFileCheck =
-  ({ name, key }: ApiFile): ListFromValues<HostCheck> =>
-  (values, { release: { namespace, isUpgrade } }) => {
-    const configMaps = read
-      .objectList(values, paths.addVolumes)
-      .map((volume) => read.object(volume, ['configMap']))
-    const isMounted = configMaps.some(
-      (configMap) => configMap['name'] === name && read.string(configMap, ['items', '0', 'key']) === key,
-    )
-    if (!isMounted) return []
-    const text = formatCommandText(
-      'kubectl create configmap',
-      name,
-      ['--from-file', key],
-      ['--namespace', namespace],
-    )
-    // `preparation` makes the command a step of the installation. A running virtual cluster may have the
-    // ConfigMap already, so there it is only offered.
-    const help = { label: t`How to create it`, kind: isUpgrade ? 'commands' : 'preparation', text } as const
-    return [{ ...buildNamespacedObjectCheck('ConfigMap', name, namespace, [key]), help }]
+export function createApiFileCheck(file: ApiFile): ListFromValues<HostCheck> {
+  return (values, { release }) => (isFileMounted(values, file) ? [buildConfigMapCheck(file, release)] : [])
+}
+
+function isFileMounted(values: JsonObject, { name: configMapName, key }: ApiFile): boolean {
+  const volumes = read.objectList(values, paths.addVolumes)
+  return volumes.some((volume) => {
+    const configMap = read.object(volume, ['configMap'])
+    return configMap['name'] === configMapName && read.string(configMap, ['items', '0', 'key']) === key
+  })
+}
+
+function buildConfigMapCheck(
+  { name: configMapName, key }: ApiFile,
+  { namespace, isUpgrade }: Release,
+): HostCheck {
+  const createCommand = formatCommandText(
+    'kubectl create configmap',
+    configMapName,
+    ['--from-file', key],
+    ['--namespace', namespace],
+  )
+  // A new installation must run the command as a preparation. A running virtual cluster may have the
+  // ConfigMap already, so there the command is only offered.
+  const helpKind = isUpgrade ? 'commands' : 'preparation'
+  return {
+    ...buildNamespacedObjectCheck('ConfigMap', configMapName, namespace, [key]),
+    help: { label: t`How to create it`, kind: helpKind, text: createCommand },
   }
+}

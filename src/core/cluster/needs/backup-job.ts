@@ -18,46 +18,47 @@ import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts
 // The wizard can add a CronJob that backs up the virtual cluster. This file lists what the job needs in the
 // host cluster, and the commands that try it after the installation.
 
-function buildClaimCheck(claim: JsonObject, { name, namespace }: Release): HostCheck {
-  const create = buildShellCommand('kubectl create', ['--filename', '-'], ['--namespace', namespace])
-  return {
-    ...buildNamespacedObjectCheck('PersistentVolumeClaim', getBackupClaimName(name), namespace),
-    help: buildHowToCreateHelp(
-      pipeCommands(buildShellCommand('printf', '%s', JSON.stringify(claim)), create).text,
-    ),
-  }
-}
-
 /** Lists the checks for the job's storage: its volume claim, or its bucket with a key or a role. */
 export const listBackupJobChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
   const job = findBackupJob(values)
-  if (job?.storage !== 's3')
+  if (!job) return []
+  if (job.storage !== 's3') {
     return buildBackupClaims(values, release.name).map((claim) => buildClaimCheck(claim, release))
-  const { bucket, endpoint, secret } = job
-  // The pod's reference to this Secret gives a check without the keys. The same ID makes this one replace it.
-  const secretCheck = {
-    ...buildSecretCheck(secret, release.namespace, awsKeyPlaceholders),
-    id: `secret/${secret}`,
   }
-  return [
-    ...(parseDnsSubdomain(secret).ok ? [secretCheck] : []),
-    ...listCloudStorageChecks(
-      values,
-      { url: bucket, hasOwnServer: endpoint !== '', hasKey: secret !== '' },
-      config,
-    ),
-  ]
+  const { bucket: bucketUrl, endpoint: customS3Endpoint, secret: secretName } = job
+  const bucket = { url: bucketUrl, hasOwnServer: customS3Endpoint !== '', hasKey: secretName !== '' }
+  const bucketChecks = listCloudStorageChecks(values, bucket, config)
+  const isSecretNameValid = parseDnsSubdomain(secretName).ok
+  if (!isSecretNameValid) return bucketChecks
+  return [buildAccessKeyCheck(secretName, release.namespace), ...bucketChecks]
+}
+
+function buildClaimCheck(claim: JsonObject, { name, namespace }: Release): HostCheck {
+  const printClaim = buildShellCommand('printf', '%s', JSON.stringify(claim))
+  const createFromStdin = buildShellCommand('kubectl create', ['--filename', '-'], ['--namespace', namespace])
+  return {
+    ...buildNamespacedObjectCheck('PersistentVolumeClaim', getBackupClaimName(name), namespace),
+    help: buildHowToCreateHelp(pipeCommands(printClaim, createFromStdin).text),
+  }
+}
+
+/** Builds the check that the Secret exists and contains the access key for the bucket. */
+function buildAccessKeyCheck(secretName: string, namespace: string): HostCheck {
+  // Every Secret that a rendered pod refers to also gets a plain check that it exists. This more detailed
+  // check takes the ID of the plain one, so that it is shown instead.
+  const plainCheckId = `secret/${secretName}`
+  return { ...buildSecretCheck(secretName, namespace, awsKeyPlaceholders), id: plainCheckId }
 }
 
 /** Builds the commands that run the job once and wait for it. */
 export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'name' | 'namespace'>) {
-  const cronJob = getBackupCronJobName(name)
-  const job = `${cronJob}-trial`
+  const cronJobName = getBackupCronJobName(name)
+  const job = `${cronJobName}-trial`
   const inNamespace = ['--namespace', namespace] as const
   return [
     buildShellCommand('kubectl delete', `job/${job}`, ['--ignore-not-found'], inNamespace),
-    buildShellCommand('kubectl create job', job, ['--from', `cronjob/${cronJob}`], inNamespace),
+    buildShellCommand('kubectl create job', job, ['--from', `cronjob/${cronJobName}`], inNamespace),
     buildShellCommand(
       'kubectl wait',
       `job/${job}`,
@@ -68,16 +69,16 @@ export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'nam
   ]
 }
 
-export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) =>
-  findBackupJob(values)
-    ? [
-        {
-          id: 'backup-trial',
-          title: t`Try the backup`,
-          note: t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`,
-          commands: buildBackupTrialCommands(release).map(({ text }) => text),
-          // The commands run against the host cluster, not inside the virtual one.
-          runsInVirtualCluster: false,
-        },
-      ]
-    : []
+/** Lists the step that tries the backup after the installation, if the values have a backup job. */
+export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
+  if (!findBackupJob(values)) return []
+  return [
+    {
+      id: 'backup-trial',
+      title: t`Try the backup`,
+      note: t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`,
+      commands: buildBackupTrialCommands(release).map(({ text }) => text),
+      runsInVirtualCluster: false,
+    },
+  ]
+}

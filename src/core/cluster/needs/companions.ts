@@ -8,7 +8,7 @@ import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 
 // Some settings need a part of vCluster that its chart does not install: the host path mapper, or the agent
-// of vCluster Platform. This file lists the checks and installation steps for these companions.
+// of vCluster Platform. This file lists the checks and installation steps for both.
 
 /**
  * `own`: this virtual cluster needs its own mapper. `central`: it uses that of vCluster Platform. Null: it
@@ -32,31 +32,18 @@ export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
   { release: { name, namespace } },
 ) => {
   if (readMapperMode(values) !== 'own') return []
-  const namespaceOption: ShellOption = ['--namespace', namespace]
-  const account = getControlPlaneAccountName(values, name)
-  const install = buildShellCommand(
-    'helm upgrade',
-    'vcluster-hpm',
-    'vcluster-hpm',
-    ['--install'],
-    ['--repo', 'https://charts.loft.sh'],
-    namespaceOption,
-    ['--set-string', `VclusterReleaseName=${name}`],
-    // `vc-NAME` is the usual name of the service account, and needs no option.
-    ...(account === `vc-${name}` ? [] : [['--set-string', `serviceAccount.name=${account}`] as const]),
-  )
+  const install = buildMapperInstallCommand(values, name, namespace)
   const wait = buildShellCommand(
     'kubectl rollout status',
     'daemonset/vcluster-hpm-hostpath-mapper',
-    namespaceOption,
+    ['--namespace', namespace],
     ['--timeout', '5m'],
   )
   const notes = [
     t`Its pods mount host paths, which the namespace must allow. Its release notes say which version fits your vCluster.`,
-    ...(read.isTrue(values, splitDottedPath('sync.toHost.namespaces.enabled'))
-      ? [t`From 0.2.3, it does not work with namespace sync.`]
-      : []),
   ]
+  const isNamespaceSyncEnabled = read.isTrue(values, splitDottedPath('sync.toHost.namespaces.enabled'))
+  if (isNamespaceSyncEnabled) notes.push(t`From 0.2.3, it does not work with namespace sync.`)
   return [
     {
       id: 'mapper',
@@ -68,41 +55,58 @@ export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
   ]
 }
 
+function buildMapperInstallCommand(values: JsonObject, virtualClusterName: string, namespace: string) {
+  const mapperChart = 'vcluster-hpm'
+  const mapperRelease = mapperChart
+  const options: ShellOption[] = [
+    ['--install'],
+    ['--repo', 'https://charts.loft.sh'],
+    ['--namespace', namespace],
+    ['--set-string', `VclusterReleaseName=${virtualClusterName}`],
+  ]
+  const accountName = getControlPlaneAccountName(values, virtualClusterName)
+  const hasUsualAccountName = accountName === `vc-${virtualClusterName}`
+  if (!hasUsualAccountName) options.push(['--set-string', `serviceAccount.name=${accountName}`])
+  return buildShellCommand('helm upgrade', mapperRelease, mapperChart, ...options)
+}
+
+/** Lists the checks for the central host path mapper and for the agent, as far as the values need them. */
+export const listCompanionChecks: ListFromValues<HostCheck> = (values) => {
+  const checks: HostCheck[] = []
+  if (readMapperMode(values) === 'central') checks.push(buildCentralMapperCheck())
+  if (hasAutoDelete(values)) checks.push(buildPlatformAgentCheck())
+  return checks
+}
+
 /** Source: vcluster-docs platform/maintenance/monitoring/central-hostpath-mapper.mdx. */
-const buildCentralMapperCheck = (): HostCheck =>
-  buildKubectlGetCheck(
-    'central-mapper',
-    t`The Central HostPath Mapper is installed, from Apps in vCluster Platform`,
-    'daemonsets',
-    ['--all-namespaces'],
-  )
+function buildCentralMapperCheck(): HostCheck {
+  const title = t`The Central HostPath Mapper is installed, from Apps in vCluster Platform`
+  const kubectlGetArguments = ['daemonsets', ['--all-namespaces']] as const
+  return buildKubectlGetCheck('central-mapper', title, ...kubectlGetArguments)
+}
 
 /**
  * Automatic deletion needs the agent; sleep mode does not. Sources: vcluster-docs vcluster-yaml/deletion.mdx
  * and sleep.mdx, platform/administer/clusters/advanced/agent-config.mdx.
  */
-const buildPlatformAgentCheck = (): HostCheck => ({
-  ...buildKubectlGetCheck(
-    'platform-agent',
-    t`The agent of vCluster Platform runs, which deletes inactive virtual clusters`,
-    'pods',
-    ['--all-namespaces'],
-    ['--selector', 'app=loft'],
-  ),
-  help: {
-    title: t`Install the agent`,
-    label: t`Replace PLATFORM_URL, and CLUSTER with a name for the host cluster. This gives vCluster Platform control of it.`,
-    kind: 'commands',
-    text: `${formatCommandText('vcluster platform login', 'PLATFORM_URL')} &&\n${formatCommandText('vcluster platform add cluster', 'CLUSTER')}`,
-  },
-})
+function buildPlatformAgentCheck(): HostCheck {
+  const title = t`The agent of vCluster Platform runs, which deletes inactive virtual clusters`
+  const kubectlGetArguments = ['pods', ['--all-namespaces'], ['--selector', 'app=loft']] as const
+  const loginCommand = formatCommandText('vcluster platform login', 'PLATFORM_URL')
+  const addClusterCommand = formatCommandText('vcluster platform add cluster', 'CLUSTER')
+  return {
+    ...buildKubectlGetCheck('platform-agent', title, ...kubectlGetArguments),
+    help: {
+      title: t`Install the agent`,
+      label: t`Replace PLATFORM_URL, and CLUSTER with a name for the host cluster. This gives vCluster Platform control of it.`,
+      kind: 'commands',
+      text: `${loginCommand} &&\n${addClusterCommand}`,
+    },
+  }
+}
 
-const hasAutoDelete = (values: JsonObject): boolean =>
-  ['deletion.auto', 'external.platform.autoDelete'].some(
+function hasAutoDelete(values: JsonObject): boolean {
+  return ['deletion.auto', 'external.platform.autoDelete'].some(
     (section) => read.scalarAsString(values, splitDottedPath(`${section}.afterInactivity`)) !== '',
   )
-
-export const listCompanionChecks: ListFromValues<HostCheck> = (values) => [
-  ...(readMapperMode(values) === 'central' ? [buildCentralMapperCheck()] : []),
-  ...(hasAutoDelete(values) ? [buildPlatformAgentCheck()] : []),
-]
+}

@@ -11,35 +11,38 @@ import { integrationResources } from '../../chart/facts/integration-resources.ts
  * Definitions of the custom resources that the chart renders. Sources: the projects' own definitions.
  * @checked 2026-12-23
  */
-const crdNames: Readonly<Record<string, string>> = {
+const crdNamesByKind: Readonly<Record<string, string>> = {
   PrometheusRule: 'prometheusrules.monitoring.coreos.com',
   ServiceMonitor: 'servicemonitors.monitoring.coreos.com',
   TLSRoute: 'tlsroutes.gateway.networking.k8s.io',
 }
 
+/** Matches the API group in an `apiVersion` such as `monitoring.coreos.com/v1`. */
+const apiGroupPattern = /^(?<group>.+)\//
+
 /**
- * Returns the API group and kind of a custom resource, or null for a built-in kind. Built-in groups have no
- * dot or end in `.k8s.io`, except for the Gateway API, which must be installed.
+ * Built-in API groups have no dot or end in `.k8s.io`, except for the Gateway API, which must be installed.
  */
-function readCustomKind(object: JsonObject): { readonly group: string; readonly kind: string } | null {
-  // The group is the part before the slash in `monitoring.coreos.com/v1`.
-  const group = /^(.+)\//.exec(read.string(object, ['apiVersion']))?.[1] ?? ''
-  const isBuiltIn = !group.includes('.') || group.endsWith('.k8s.io') !== group.startsWith('gateway.')
-  return isBuiltIn ? null : { group, kind: read.string(object, ['kind']) }
+function isBuiltInGroup(group: string): boolean {
+  if (!group.includes('.')) return true
+  const isGatewayGroup = group.startsWith('gateway.')
+  if (group.endsWith('.k8s.io')) return !isGatewayGroup
+  // Other groups that start with `gateway.`, such as `gateway.envoyproxy.io`, count as built in although they
+  // are not, and get no check.
+  return isGatewayGroup
 }
 
 /**
- * If a rendered object is a custom resource, checks for its CRD. Helm rejects the whole release if the host
- * cluster does not have it.
+ * Lists the check for the CRD of a rendered object, if that is a custom resource. Helm rejects the whole
+ * release if the host cluster does not have the CRD.
  */
 export function listCustomKindChecks(object: JsonObject): readonly HostCheck[] {
-  const customKindInfo = readCustomKind(object)
-  if (!customKindInfo) return []
-  const { group, kind } = customKindInfo
-  const name = Object.hasOwn(crdNames, kind) ? crdNames[kind] : undefined
-  // If we know the name of the CRD, the check asks for it. Otherwise, it lists the resources of the API
-  // group.
-  if (name?.endsWith(`.${group}`)) return [{ ...buildCrdCheck(name), id: `kind/${kind}` }]
+  const group = apiGroupPattern.exec(read.string(object, ['apiVersion']))?.groups?.['group'] ?? ''
+  if (isBuiltInGroup(group)) return []
+  const kind = read.string(object, ['kind'])
+  const crdName = Object.hasOwn(crdNamesByKind, kind) ? crdNamesByKind[kind] : undefined
+  if (crdName?.endsWith(`.${group}`)) return [{ ...buildCrdCheck(crdName), id: `kind/${kind}` }]
+  // The name of the CRD is not known, so the command lists the resources of the API group.
   return [
     {
       id: `kind/${kind}`,
@@ -57,28 +60,36 @@ export const buildCrdCheck = (name: string): HostCheck => ({
   command: formatCommandText('kubectl get', `customresourcedefinition/${name}`),
 })
 
-const isOn = (values: JsonObject, path: Path): boolean => read.switchAsString(values, path) === 'true'
+const isSwitchOn = (values: JsonObject, path: Path): boolean => read.switchAsString(values, path) === 'true'
 
 /**
- * Checks for the CRDs of the resources that integrations or `sync.*.customResources` sync. With private
- * nodes, nothing is synced.
+ * Lists the checks for the CRDs of the resources that integrations or `sync.*.customResources` sync. With
+ * private nodes, nothing is synced.
  */
 export function listSyncedKindChecks(values: JsonObject): readonly HostCheck[] {
-  if (isOn(values, ['privateNodes', 'enabled'])) return []
-  const integrationCrds = integrationResources.filter(({ integration, switches }) => {
-    const path = ['integrations', integration]
-    // The switches differ between versions; a missing one means off.
-    const isSynced = (key: string): boolean => isOn(values, [...path, ...key.split('.'), 'enabled'])
-    return isOn(values, [...path, 'enabled']) && switches.some(isSynced)
+  if (isSwitchOn(values, ['privateNodes', 'enabled'])) return []
+  const syncedCrdNames = new Set([...listIntegrationCrdNames(values), ...listCustomSyncCrdNames(values)])
+  return [...syncedCrdNames].filter((name) => name !== '').map(buildCrdCheck)
+}
+
+function listIntegrationCrdNames(values: JsonObject): readonly string[] {
+  const syncedResources = integrationResources.filter(({ integration, switches: dottedSwitchPaths }) => {
+    const integrationPath = ['integrations', integration]
+    // The switches of an integration differ between chart versions. A missing switch is off.
+    const isSynced = (dottedPath: string): boolean =>
+      isSwitchOn(values, [...integrationPath, ...dottedPath.split('.'), 'enabled'])
+    return isSwitchOn(values, [...integrationPath, 'enabled']) && dottedSwitchPaths.some(isSynced)
   })
-  const customResourceKeys = ['toHost', 'fromHost'].flatMap((direction) => {
+  return syncedResources.map(({ name }) => name)
+}
+
+function listCustomSyncCrdNames(values: JsonObject): readonly string[] {
+  const enabledKeys = ['toHost', 'fromHost'].flatMap((direction) => {
     const path = ['sync', direction, 'customResources']
-    return Object.keys(read.object(values, path)).filter((key) => isOn(values, [...path, key, 'enabled']))
+    return Object.keys(read.object(values, path)).filter((key) =>
+      isSwitchOn(values, [...path, key, 'enabled']),
+    )
   })
-  // The part before the slash is the name of the definition, as in `certificates.cert-manager.io/v1`.
-  const names = [
-    ...integrationCrds.map(({ name }) => name),
-    ...customResourceKeys.map((key) => key.split('/', 1)[0] ?? ''),
-  ]
-  return [...new Set(names)].filter((name) => name !== '').map(buildCrdCheck)
+  // The part before the slash is the name of the CRD, as in `certificates.cert-manager.io/v1`.
+  return enabledKeys.map((key) => key.split('/', 1)[0] ?? '')
 }

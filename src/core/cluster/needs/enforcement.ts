@@ -17,21 +17,24 @@ import { buildImageCommand } from '../../chart/facts/image-programs.ts'
 // Network policies only work if the network plugin of the host cluster enforces them. This file builds the
 // check for that, the commands that turn enforcement on in each cloud, and a test that proves it.
 
-/** The check that the user ticks once network policies are enforced. */
-export const enforcementCheckId = 'software/network-plugin'
+const checkName = 'network-plugin'
 
 /**
- * The commands (`text`) that turn enforcement on, with their `label`. `other` is a variant for another kind
- * of cluster.
+ * The ID that `buildKubectlGetCheck` gives to the check. The user ticks it once network policies are
+ * enforced.
  */
+export const enforcementCheckId = `software/${checkName}`
+
+/** The commands that turn enforcement on, with their caption. */
 type EnablingHelp = Pick<NonNullable<HostCheck['help']>, 'label' | 'text' | 'otherHostVariant'>
 
 const inKubeSystem: ShellOption = ['--namespace', 'kube-system']
 const controllerFlag = 'enable-network-policy-controller'
 
 /**
- * Builds the commands for EKS. An update replaces the add-on's configuration and role, so the user must fill
- * in its placeholders with what the add-on has now. Until then, it fails.
+ * Builds the commands for EKS. `aws eks update-addon` replaces the add-on's configuration and role, so the
+ * user must fill in the placeholders with what the add-on has now. That command fails while they are not
+ * filled in.
  */
 function buildEksHelp(): EnablingHelp {
   const addOn: readonly ShellOption[] = [
@@ -75,7 +78,7 @@ const formatGkeUpdate = (option: ShellOption): string =>
  * and upgrade-aks-ipam-and-dataplane.md.
  * @checked 2026-12-27
  */
-const helpPerPlatform: Readonly<Partial<Record<Platform, () => EnablingHelp>>> = {
+const helpBuildersByPlatform: Readonly<Partial<Record<Platform, () => EnablingHelp>>> = {
   eks: buildEksHelp,
   gke: () => ({
     label: t`Not needed with Autopilot or Dataplane V2. This recreates all nodes. Replace CLUSTER and LOCATION.`,
@@ -97,32 +100,35 @@ const helpPerPlatform: Readonly<Partial<Record<Platform, () => EnablingHelp>>> =
  * the proof.
  */
 export function buildNetworkPolicyCheck(platform: Platform | null): HostCheck {
-  const check =
-    platform === 'eks'
-      ? buildKubectlGetCheck(
-          'network-plugin',
-          t`Network policies are enabled (${controllerFlag} is "true"), or another network plugin enforces them`,
-          'configmap/amazon-vpc-cni',
-          inKubeSystem,
-          ['--output', 'yaml'],
-        )
-      : buildKubectlGetCheck(
-          'network-plugin',
-          t`The network plugin enforces network policies (the command only shows its name)`,
-          'daemonsets',
-          ['--all-namespaces'],
-        )
-  const enablingHelp = helpPerPlatform[platform ?? 'other']?.()
+  const check = platform === 'eks' ? buildEksConfigCheck() : buildPluginNameCheck()
+  const enablingHelp = helpBuildersByPlatform[platform ?? 'other']?.()
+  if (!enablingHelp) return check
   const title = t`Enforce all network policies of the host cluster`
-  return enablingHelp ? { ...check, help: { ...enablingHelp, title, kind: 'commands' } } : check
+  return { ...check, help: { ...enablingHelp, title, kind: 'commands' } }
 }
 
-const denyIngress = JSON.stringify({
+function buildEksConfigCheck(): HostCheck {
+  const title = t`Network policies are enabled (${controllerFlag} is "true"), or another network plugin enforces them`
+  return buildKubectlGetCheck(checkName, title, 'configmap/amazon-vpc-cni', inKubeSystem, [
+    '--output',
+    'yaml',
+  ])
+}
+
+function buildPluginNameCheck(): HostCheck {
+  const title = t`The network plugin enforces network policies (the command only shows its name)`
+  return buildKubectlGetCheck(checkName, title, 'daemonsets', ['--all-namespaces'])
+}
+
+const denyIngressPolicyJson = JSON.stringify({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'NetworkPolicy',
   metadata: { name: 'deny' },
   spec: { podSelector: {}, policyTypes: ['Ingress'] },
 })
+
+/** Builds the arguments that make a busybox container run a script. */
+const toContainerCommand = (script: string) => buildImageCommand('busybox', 'sh', '-c', script)
 
 /**
  * Connects two pods before and after a policy forbids it. They belong to Deployments, because EKS applies no
@@ -130,34 +136,29 @@ const denyIngress = JSON.stringify({
  * a blocked connection.
  */
 function buildTestCommands(): string {
-  const name = 'network-policy-test'
-  const namespaceOption: ShellOption = ['--namespace', name]
+  const testNamespace = 'network-policy-test'
+  const namespaceOption: ShellOption = ['--namespace', testNamespace]
   const deploy = (app: string, script: string) =>
     buildShellCommand(
       'kubectl create deployment',
       app,
       ['--image', 'busybox:stable'],
       namespaceOption,
-      buildImageCommand('busybox', 'sh', '-c', script),
+      toContainerCommand(script),
     )
   const execInClient = (script: string) =>
-    buildShellCommand(
-      'kubectl exec',
-      'deployment/client',
-      namespaceOption,
-      buildImageCommand('busybox', 'sh', '-c', script),
-    )
+    buildShellCommand('kubectl exec', 'deployment/client', namespaceOption, toContainerCommand(script))
   const request = 'timeout 5 wget -q --spider http://server:8080/hostname'
   return buildFailFastSubshell(
-    // Fails if the namespace exists, before anything could delete it.
-    buildShellCommand('kubectl create namespace', name),
-    buildExitTrap(buildShellCommand('kubectl delete', `namespace/${name}`)),
+    // If the namespace exists already, this stops the script before the exit trap could delete it.
+    buildShellCommand('kubectl create namespace', testNamespace),
+    buildExitTrap(buildShellCommand('kubectl delete', `namespace/${testNamespace}`)),
     deploy('server', 'httpd -f -p 8080 -h /etc'),
     deploy('client', 'sleep 3600'),
     buildShellCommand('kubectl expose', 'deployment/server', ['--port', '8080'], namespaceOption),
     buildRetryLoop(execInClient(request)),
     pipeCommands(
-      shellCode`echo ${denyIngress}`,
+      shellCode`echo ${denyIngressPolicyJson}`,
       buildShellCommand('kubectl create', ['--filename', '-'], namespaceOption),
     ),
     shellCode`sleep 30`,

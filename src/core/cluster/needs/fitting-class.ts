@@ -19,10 +19,106 @@ import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
 // Chooses a storage class that works on the user's host cluster: its CSI driver is installed, and the nodes
 // can attach its disks. The host's facts, if there are any, were read from the output of kubectl.
 
-/** What is known about a host cluster: the answers of the user, and what was read. */
+/** Everything that is known about the host cluster, from two sources. */
 export interface KnownHost {
+  /** The answers that the user has given. */
   readonly cluster: Pick<StatedClusterFacts, 'platform' | 'kubeVersion'>
+  /** The facts that were read from the output of kubectl, if any. */
   readonly host?: HostFacts | null | undefined
+}
+
+interface IncompatibleMachines {
+  /** The machine types that certainly or probably cannot attach the disk. */
+  readonly machines: readonly string[]
+  /** Whether it is certain that no node for the control plane can attach the disk. */
+  readonly isAll: boolean
+}
+
+/** A volume claim with this class name gets the default class. */
+const unspecifiedClassName = ''
+/** The SSD class that older versions of GKE have too. */
+const gkePremiumClassName = 'premium-rwo'
+/** The default class of AKS is called `default`. */
+const aksDefaultClassName = 'default'
+/** The usual class for Hyperdisk is named after its disk type. */
+const hyperdiskType = hyperdiskClassName
+/** EKS Auto Mode names its nodes after their instances, such as `i-0123456789abcdef0`. */
+const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
+
+/** Kinds of storage for a database, the best first. Null stands for an unknown kind. */
+const kindsFromBest: readonly (StorageKind | null)[] = ['ssd', 'ssd-burst', 'net-block', null, 'local']
+/** The kind of storage counts most. Each other criterion outweighs all criteria below it together. */
+const scorePoints = {
+  perKindRank: 20,
+  similarName: 8,
+  platformFastClass: 4,
+  gkePremiumClass: 2,
+  defaultClass: 1,
+}
+
+/**
+ * Returns the best existing class other than `replacedName`, or the platform's usual one if classes were not
+ * read. Returns null if there is none.
+ */
+export function recommendStorageClass(knownHost: KnownHost, replacedName = ''): string | null {
+  const { host, cluster } = knownHost
+  if (!host?.storageClasses) return guessFastClass(knownHost)
+  let bestName: string | null = null
+  let bestScore = 0
+  for (const storageClass of host.storageClasses) {
+    if (storageClass.name === replacedName) continue
+    const score = scoreClass(storageClass, cluster.platform, replacedName)
+    if (score > bestScore && isStorageClassUsable(storageClass, host)) {
+      bestName = storageClass.name
+      bestScore = score
+    }
+  }
+  return bestName
+}
+
+/** Returns the fast class that the platform usually has in the stated Kubernetes version. */
+function guessFastClass({ host, cluster }: KnownHost): string | null {
+  const { platform, kubeVersion } = cluster
+  const { fastClass = null } = getPlatformFacts(platform)
+  if (fastClass === null) return null
+  const needsNewerKubernetes = findVersionRequiredForClass(fastClass, platform, kubeVersion) !== null
+  if (!needsNewerKubernetes) return fastClass
+  // Only GKE has a fast class that older versions lack. Its older SSD class creates `pd-ssd` disks.
+  const incompatibleMachines = host ? findIncompatibleMachines('pd-ssd', host).machines : []
+  return incompatibleMachines.length > 0 ? null : gkePremiumClassName
+}
+
+/** Rates a class for a database. The score is 0 if its kind of storage is unsuitable. */
+function scoreClass(
+  storageClass: HostStorageClass,
+  platform: StatedClusterFacts['platform'],
+  replacedName: string,
+): number {
+  const { name, isDefault } = storageClass
+  const storageKind = storageClass.disk ?? classifyStorageClass(name, platform)?.kind ?? null
+  if (!kindsFromBest.includes(storageKind)) return 0
+  const kindRank = kindsFromBest.length - kindsFromBest.indexOf(storageKind)
+  let score = scorePoints.perKindRank * kindRank
+  // A class with a similar name usually has the same purpose.
+  const hasSimilarName =
+    replacedName !== '' && (replacedName.startsWith(name) || name.startsWith(replacedName))
+  if (hasSimilarName) score += scorePoints.similarName
+  if (name === getPlatformFacts(platform).fastClass) score += scorePoints.platformFastClass
+  else if (name === gkePremiumClassName) score += scorePoints.gkePremiumClass
+  if (isDefault) score += scorePoints.defaultClass
+  return score
+}
+
+/**
+ * Chooses the class for a starting point on a cloud: one that fits, or else one to create. Returns null
+ * elsewhere, where the default class is used.
+ */
+export function choosePresetStorageClass(knownHost: KnownHost): string | null {
+  const { platform } = knownHost.cluster
+  const { isCloud, fastClass = null } = getPlatformFacts(platform)
+  if (!isCloud) return null
+  const classToCreate = platform === 'gke' ? hyperdiskClassName : fastClass
+  return recommendStorageClass(knownHost) ?? classToCreate
 }
 
 /**
@@ -30,157 +126,107 @@ export interface KnownHost {
  * empty name means the default class.
  */
 export function findHostStorageClass(name: string, host: KnownHost['host']): HostStorageClass | null {
-  const [first = null, ...others] =
-    host?.storageClasses?.filter((storageClass) =>
-      name === '' ? storageClass.isDefault : storageClass.name === name,
-    ) ?? []
+  const matchingClasses = (host?.storageClasses ?? []).filter((storageClass) =>
+    name === unspecifiedClassName ? storageClass.isDefault : storageClass.name === name,
+  )
   // Of several default classes, Kubernetes uses the newest, but the facts do not say which that is.
-  return others.length === 0 ? first : null
+  if (matchingClasses.length > 1) return null
+  return matchingClasses[0] ?? null
 }
 
 /**
- * Returns the CSI driver of a class. An old in-tree provisioner stands for the driver that has replaced it.
+ * Checks whether the default class is known to work: it was read, or that of the platform fits all machines.
  */
-const getCsiDriver = ({ provisioner }: HostStorageClass): string =>
-  migratedDrivers[provisioner ?? ''] ?? provisioner ?? ''
+export function hasUsableDefaultClass({ cluster, host }: KnownHost): boolean {
+  if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
+  const defaultClass = findHostStorageClass(unspecifiedClassName, host)
+  if (defaultClass === null || !isStorageClassUsable(defaultClass, host)) return false
+  const dependsOnMachineType = getGoogleDiskType(defaultClass).startsWith('pd-')
+  // The default tables of kubectl do not show machine types.
+  const areMachineTypesKnown = host.nodes?.some(({ machine }) => machine) === true
+  return !dependsOnMachineType || areMachineTypesKnown
+}
+
+/** Checks whether the host cluster can create the volumes of a class, and attach them to all its nodes. */
+export function isStorageClassUsable(storageClass: HostStorageClass, host: HostFacts): boolean {
+  if (findMissingCsiDriver(storageClass, host) !== null) return false
+  return findIncompatibleMachines(getGoogleDiskType(storageClass), host).machines.length === 0
+}
 
 /**
- * The driver that a class needs but the host cluster lacks. Only drivers that always register themselves
- * count.
+ * Returns the driver that a class needs but the host cluster lacks, or null if none is known to be missing.
  */
 export function findMissingCsiDriver(
   storageClass: HostStorageClass,
   { csiDrivers }: HostFacts,
 ): string | null {
   const driver = getCsiDriver(storageClass)
-  const isRegistered = [...Object.values(migratedDrivers), cloudDiskDrivers.ebsAutoMode].includes(driver)
-  return csiDrivers && isRegistered && !csiDrivers.includes(driver) ? driver : null
+  if (!csiDrivers || csiDrivers.includes(driver)) return null
+  // The list only proves that a driver is missing if that driver always registers itself.
+  const selfRegisteringDrivers = [...Object.values(migratedDrivers), cloudDiskDrivers.ebsAutoMode]
+  return selfRegisteringDrivers.includes(driver) ? driver : null
 }
 
-/** The driver for new volumes on EKS. Null if nothing tells, or if the cluster has both. */
-export function detectEbsDriver(host: KnownHost['host'], classes: readonly string[] = []): string | null {
+/**
+ * Returns the CSI driver of a class. An old in-tree provisioner stands for the driver that has replaced it.
+ */
+function getCsiDriver({ provisioner }: HostStorageClass): string {
+  return migratedDrivers[provisioner ?? ''] ?? provisioner ?? ''
+}
+
+/** Returns the driver for new volumes on EKS, or null if nothing tells or the cluster has both drivers. */
+export function detectEbsDriver(
+  host: KnownHost['host'],
+  classNamesInValues: readonly string[] = [],
+): string | null {
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
   if (host?.csiDrivers) {
     if (!host.csiDrivers.includes(ebsAutoMode)) return ebsAddOn
     return host.csiDrivers.includes(ebsAddOn) ? null : ebsAutoMode
   }
-  // AWS uses this class name in its manual, and Auto Mode names its nodes after their instances.
   const isAutoMode =
-    classes.includes('auto-ebs-sc') ||
+    // AWS uses this class name in its manual for Auto Mode.
+    classNamesInValues.includes('auto-ebs-sc') ||
     host?.storageClasses?.some(({ provisioner }) => provisioner === ebsAutoMode) === true ||
-    host?.nodes?.some(({ name }) => /^i-[0-9a-f]{17}$/.test(name)) === true
+    host?.nodes?.some(({ name }) => autoModeNodeNamePattern.test(name)) === true
   return isAutoMode ? ebsAutoMode : null
 }
 
 /**
- * Lists the machine types of the nodes that cannot attach a Google Cloud disk type. `isAll` says that this is
- * certain for all nodes.
+ * Finds the machine types that cannot attach a Google Cloud disk type, among the nodes that may run the
+ * control plane of a virtual cluster.
  */
-export function findIncompatibleMachines(
-  diskType: string,
-  { nodes }: HostFacts,
-): { readonly machines: readonly string[]; readonly isAll: boolean } {
-  const { noPersistentDisk, probablyNoPersistentDisk, noHyperdisk } = googleMachines
-  // The first pattern matches the machine types that certainly cannot attach the disk.
-  let patterns: readonly RegExp[] = []
-  if (diskType.startsWith('pd-')) patterns = [noPersistentDisk, probablyNoPersistentDisk]
-  else if (diskType === hyperdiskClassName) patterns = [noHyperdisk]
-  const machineTypes =
-    nodes?.flatMap((node) => (node.runsControlPlane === false ? [] : [node.machine ?? ''])) ?? []
-  const machines = [...new Set(machineTypes)].filter((machine) =>
-    patterns.some((pattern) => pattern.test(machine)),
-  )
+export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts): IncompatibleMachines {
+  const candidateNodes = (nodes ?? []).filter((node) => node.runsControlPlane !== false)
+  const machineTypes = [...new Set(candidateNodes.map((node) => node.machine ?? ''))]
+  const isCertain = (machineType: string): boolean => isCertainlyIncompatible(machineType, diskType)
+  const isProbable = (machineType: string): boolean =>
+    diskType.startsWith('pd-') && googleMachines.probablyNoPersistentDisk.test(machineType)
   return {
-    machines,
-    isAll: machineTypes.length > 0 && machineTypes.every((machine) => patterns[0]?.test(machine)),
+    machines: machineTypes.filter((machineType) => isCertain(machineType) || isProbable(machineType)),
+    isAll: machineTypes.length > 0 && machineTypes.every(isCertain),
   }
 }
 
-/** The disk type of a class of Google Cloud; empty for other classes. */
+function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
+  if (diskType.startsWith('pd-')) return googleMachines.noPersistentDisk.test(machineType)
+  return diskType === hyperdiskType && googleMachines.noHyperdisk.test(machineType)
+}
+
+/**
+ * Returns the disk type of a class of Google Cloud. It is empty for other classes, and if it cannot be
+ * guessed.
+ */
 export function getGoogleDiskType(storageClass: HostStorageClass): string {
   const { name, diskType } = storageClass
   if (getCsiDriver(storageClass) !== cloudDiskDrivers.google) return ''
-  // Without a type, it creates pd-standard. Tables do not show the type, but the names of the platforms' own
-  // classes do.
-  return diskType === undefined
-    ? (guessDiskType(name, 'gke') ?? guessDiskType(name, 'openshift') ?? '')
-    : (diskType ?? 'pd-standard')
+  const wereParametersRead = diskType !== undefined
+  // The driver creates `pd-standard` disks if the parameters of the class name no type.
+  if (wereParametersRead) return diskType ?? 'pd-standard'
+  return guessDiskType(name, 'gke') ?? guessDiskType(name, 'openshift') ?? ''
 }
 
-/** Whether the host cluster can create the volumes of a class, and attach them to all its nodes. */
-export const isStorageClassUsable = (storageClass: HostStorageClass, host: HostFacts): boolean =>
-  findMissingCsiDriver(storageClass, host) === null &&
-  findIncompatibleMachines(getGoogleDiskType(storageClass), host).machines.length === 0
-
-/** Kinds of storage for a database, the best first. Null stands for an unknown kind. */
-const kindsFromBest: readonly (StorageKind | null)[] = ['ssd', 'ssd-burst', 'net-block', null, 'local']
-const unsuitableScore = -1
-
-/**
- * Returns the best existing class other than `replacedName`, or the platform's usual one if classes were not
- * read. Returns null if there is none.
- */
-export function recommendStorageClass({ host, cluster }: KnownHost, replacedName = ''): string | null {
-  const { platform, kubeVersion } = cluster
-  const { fastClass = null } = getPlatformFacts(platform)
-  if (!host?.storageClasses) {
-    if (fastClass === null || findVersionRequiredForClass(fastClass, platform, kubeVersion) === null)
-      return fastClass
-    // Only GKE has a fast class that older versions lack.
-    return host && findIncompatibleMachines('pd-ssd', host).machines.length > 0 ? null : 'premium-rwo'
-  }
-  const scoreClass = ({ name, disk, isDefault }: HostStorageClass): number => {
-    const rank = kindsFromBest.indexOf(disk ?? classifyStorageClass(name, platform)?.kind ?? null)
-    if (rank < 0) return unsuitableScore
-    // The kind of storage counts most. The other points only decide between classes of the same kind.
-    let score = 20 * (kindsFromBest.length - rank)
-    // A similar name usually has the same purpose.
-    if (replacedName !== '' && (replacedName.startsWith(name) || name.startsWith(replacedName))) score += 8
-    if (name === fastClass) score += 4
-    // The SSD class that older versions of GKE have too.
-    else if (name === 'premium-rwo') score += 2
-    if (isDefault) score += 1
-    return score
-  }
-  const [best] = host.storageClasses
-    .filter(
-      (storageClass) =>
-        storageClass.name !== replacedName &&
-        scoreClass(storageClass) >= 0 &&
-        isStorageClassUsable(storageClass, host),
-    )
-    .toSorted((a, b) => scoreClass(b) - scoreClass(a))
-  return best?.name ?? null
-}
-
-/**
- * Chooses the class for a preset on a cloud: one that fits, or else one to create. Returns null elsewhere,
- * where the default class is used.
- */
-export function choosePresetStorageClass(knownHost: KnownHost): string | null {
-  const { platform } = knownHost.cluster
-  const { isCloud, fastClass = null } = getPlatformFacts(platform)
-  return isCloud
-    ? (recommendStorageClass(knownHost) ?? (platform === 'gke' ? hyperdiskClassName : fastClass))
-    : null
-}
-
-/** Whether the default class is known to work: it was read, or that of the platform fits all machines. */
-export function hasUsableDefaultClass({ cluster, host }: KnownHost): boolean {
-  const defaultClassName = ''
-  const storageClass = findHostStorageClass(defaultClassName, host)
-  if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
-  if (storageClass === null || !isStorageClassUsable(storageClass, host)) return false
-  // The usual tables of kubectl do not show machine types.
-  return (
-    !getGoogleDiskType(storageClass).startsWith('pd-') || host.nodes?.some(({ machine }) => machine) === true
-  )
-}
-
-/**
- * Whether a pod can move to another zone with its volume. The parameters of a class that was read count more
- * than its name.
- */
+/** Checks whether a pod can move to another zone with a volume of this class. */
 export function isZoneRedundant(
   name: string,
   { cluster, host }: KnownHost & { readonly cluster: Pick<StatedClusterFacts, 'zones'> },
@@ -188,10 +234,12 @@ export function isZoneRedundant(
   const storageClass = findHostStorageClass(name, host)
   // Azure's zone-redundant disk types end in `_ZRS`. Without a type, we go by the built-in classes of AKS.
   if (storageClass?.diskType) return storageClass.diskType.endsWith('_ZRS')
-  return (
-    cluster.platform === 'aks' &&
-    (cluster.zones === null || cluster.zones > 1) &&
-    !isOlderKubernetesVersion(cluster.kubeVersion, firstKubernetesVersions.zoneRedundantDisks) &&
-    zoneRedundantClasses.test(storageClass?.name ?? (name || 'default'))
+  if (cluster.platform !== 'aks') return false
+  const canHaveSeveralZones = cluster.zones === null || cluster.zones > 1
+  const isKubernetesTooOld = isOlderKubernetesVersion(
+    cluster.kubeVersion,
+    firstKubernetesVersions.zoneRedundantDisks,
   )
+  const className = storageClass?.name ?? (name || aksDefaultClassName)
+  return canHaveSeveralZones && !isKubernetesTooOld && zoneRedundantClasses.test(className)
 }

@@ -9,61 +9,66 @@ import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } f
 // Builds the checks for objects that the values refer to by name, and that must exist in the host cluster (or
 // must not): synced Secrets and ConfigMaps, replicated Services, and Helm charts to install.
 
-/** An invalid name gets no check here, because a rule reports it. */
-const isObjectName = (text: string): boolean => /^[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?$/.test(text)
-
-const hasPrivateNodes = (values: JsonObject): boolean =>
-  read.switchAsString(values, ['privateNodes', 'enabled']) === 'true'
-
 /**
- * Checks for the object `namespace/name`, or for the namespace of `namespace/*`. The namespace of the release
- * may be left out.
+ * Matches a valid name such as `db-password`. An invalid name gets no check here, because a rule reports it.
  */
-function listSourceChecks(kind: string, source: string, release: Release): readonly HostCheck[] {
-  const parts = source.split('/')
-  const name = parts.at(-1) ?? ''
-  const namespace = parts.at(-2) || release.namespace
-  const isReleaseNamespace = namespace === release.namespace
-  if (parts.length > 2 || !isObjectName(namespace)) return []
-  if (name === '*') return isReleaseNamespace ? [] : [buildClusterObjectCheck('Namespace', namespace)]
-  if (!isObjectName(name)) return []
-  const check = buildNamespacedObjectCheck(kind, name, namespace)
-  return [
-    {
-      ...check,
-      ...(!isReleaseNamespace && { id: `${namespace}/${check.id}` }),
-      // Istio has a kind with the same name.
-      ...(kind === 'Gateway' && {
-        command: formatCommandText('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
-          '--namespace',
-          namespace,
-        ]),
-      }),
-    },
-  ]
-}
+const objectNamePattern = /^[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?$/
+/** Matches `//user:password@` in a URL. */
+const urlCredentialsPattern = /\/\/.*@/s
+/** Matches a trailing slash, query and fragment, such as `/?token=abc`. */
+const urlSuffixPattern = /\/?(?:[?#].*)?$/s
+const chartRepoUrlPattern = /^(?:https?|oci):\/\/\S+$/
 
-const kindPerSyncSection = { secrets: 'Secret', configMaps: 'ConfigMap', gateways: 'Gateway' }
+const kindsBySyncSection = { secrets: 'Secret', configMaps: 'ConfigMap', gateways: 'Gateway' }
 
 /**
- * Checks for the objects that are synced or replicated from the host cluster, and for the Platform key that
- * licenses sleep mode.
+ * Lists the checks for the objects that are synced or replicated from the host cluster, and for the Platform
+ * key that licenses sleep mode.
  */
 export function listSourceObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
   if (hasPrivateNodes(values)) return []
-  const syncedObjectChecks = Object.entries(kindPerSyncSection).flatMap(([key, kind]) => {
+  const syncedObjectChecks = Object.entries(kindsBySyncSection).flatMap(([key, kind]) => {
     const section = read.object(values, ['sync', 'fromHost', key])
-    const sources = read.isTrue(section, ['enabled']) ? read.object(section, ['mappings', 'byName']) : {}
-    return Object.keys(sources).flatMap((source) => listSourceChecks(kind, source, release))
+    if (!read.isTrue(section, ['enabled'])) return []
+    const references = Object.keys(read.object(section, ['mappings', 'byName']))
+    return references.flatMap((reference) => listReferenceChecks(kind, reference, release))
   })
-  const serviceChecks = read
-    .objectList(values, splitDottedPath('networking.replicateServices.fromHost'))
-    .flatMap((service) => listSourceChecks('Service', read.string(service, ['from']), release))
-  return [
-    ...syncedObjectChecks,
-    ...serviceChecks,
-    ...(findSleepSection(values) ? listPlatformKeyChecks(values, release) : []),
-  ]
+  const services = read.objectList(values, splitDottedPath('networking.replicateServices.fromHost'))
+  const serviceChecks = services.flatMap((service) =>
+    listReferenceChecks('Service', read.string(service, ['from']), release),
+  )
+  const platformKeyChecks = findSleepSection(values) ? listPlatformKeyChecks(values, release) : []
+  return [...syncedObjectChecks, ...serviceChecks, ...platformKeyChecks]
+}
+
+/**
+ * Lists the check for a reference: for the object `namespace/name`, or for the namespace of `namespace/*`. A
+ * reference without a namespace means the namespace of the release.
+ */
+function listReferenceChecks(kind: string, reference: string, release: Release): readonly HostCheck[] {
+  const parts = reference.split('/')
+  const name = parts.at(-1) ?? ''
+  const namespace = parts.at(-2) || release.namespace
+  const isReleaseNamespace = namespace === release.namespace
+  if (parts.length > 2 || !objectNamePattern.test(namespace)) return []
+  if (name === '*') return isReleaseNamespace ? [] : [buildClusterObjectCheck('Namespace', namespace)]
+  if (!objectNamePattern.test(name)) return []
+  const check =
+    kind === 'Gateway'
+      ? buildGatewayCheck(name, namespace)
+      : buildNamespacedObjectCheck(kind, name, namespace)
+  // Objects in different namespaces can have the same name, but need different IDs.
+  const id = isReleaseNamespace ? check.id : `${namespace}/${check.id}`
+  return [{ ...check, id }]
+}
+
+/** The command names the API group, because Istio also has a kind called Gateway. */
+function buildGatewayCheck(name: string, namespace: string): HostCheck {
+  const command = formatCommandText('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
+    '--namespace',
+    namespace,
+  ])
+  return { ...buildNamespacedObjectCheck('Gateway', name, namespace), command }
 }
 
 function listPlatformKeyChecks(values: JsonObject, release: Release): readonly HostCheck[] {
@@ -72,60 +77,66 @@ function listPlatformKeyChecks(values: JsonObject, release: Release): readonly H
     read.string(values, ['external', 'platform', 'apiKey', key])
   const name = readApiKeySetting('secretName') || 'vcluster-platform-api-key'
   const namespace = readApiKeySetting('namespace') || release.namespace
-  return listSourceChecks('Secret', `${namespace}/${name}`, release).map((check) => ({
+  return listReferenceChecks('Secret', `${namespace}/${name}`, release).map((check) => ({
     ...check,
     title: t`The Secret ${name} in ${namespace} contains an access key for vCluster Platform`,
   }))
 }
 
 /**
- * Checks that the names of Services replicated to the host cluster are free. vCluster does not replace a
- * Service that exists, but may delete it.
+ * Lists the checks that no Service of the host cluster has the name of a Service that is replicated there.
+ * vCluster does not replace a Service that exists, but may delete it.
  */
-export const listFreeServiceNameChecks = (values: JsonObject, { namespace }: Release): readonly HostCheck[] =>
-  (hasPrivateNodes(values)
-    ? []
-    : read.objectList(values, splitDottedPath('networking.replicateServices.toHost'))
-  )
-    .map((service) => read.string(service, ['to']))
-    .filter(isObjectName)
-    .map((name) => ({
-      id: `servicename/${name}`,
-      requiredObject: { kind: 'ServiceName', namespace, name },
-      title: t`No other Service in ${namespace} is called ${name}`,
-      command: formatCommandText('kubectl get', 'services', ['--namespace', namespace]),
-    }))
+export function listFreeServiceNameChecks(values: JsonObject, { namespace }: Release): readonly HostCheck[] {
+  if (hasPrivateNodes(values)) return []
+  const services = read.objectList(values, splitDottedPath('networking.replicateServices.toHost'))
+  const names = services.map((service) => read.string(service, ['to']))
+  const validNames = names.filter((name) => objectNamePattern.test(name))
+  return validNames.map((name) => ({
+    id: `servicename/${name}`,
+    requiredObject: { kind: 'ServiceName', namespace, name },
+    title: t`No other Service in ${namespace} is called ${name}`,
+    command: formatCommandText('kubectl get', 'services', ['--namespace', namespace]),
+  }))
+}
 
 /**
- * Checks for the charts that the control plane installs. No command shows whether the control plane itself
- * can reach their repositories.
+ * Lists the checks for the charts that the control plane installs. No command shows whether the control plane
+ * itself can reach their repositories.
  */
-export const listChartDownloadChecks = (values: JsonObject): readonly HostCheck[] =>
-  read.objectList(values, splitDottedPath('experimental.deploy.vcluster.helm')).flatMap((entry) => {
-    const name = read.string(entry, ['chart', 'name'])
-    const version = read.scalarAsString(entry, ['chart', 'version'])
-    // An address can contain credentials, so everything up to an `@` is removed, and so are the query and a
-    // trailing slash.
-    const repo = read
-      .string(entry, ['chart', 'repo'])
-      .replace(/\/\/.*@/s, '//')
-      .replace(/\/?(?:[?#].*)?$/s, '')
-    const isRepoUrl = /^(?:https?|oci):\/\/\S+$/.test(repo)
-    // A `bundle` contains the chart itself, so nothing is downloaded.
-    if (!isObjectName(name) || !isRepoUrl || read.string(entry, ['bundle'])) return []
-    const source: readonly (string | ShellOption)[] = repo.startsWith('oci:')
-      ? [`${repo}/${name}`]
-      : [name, ['--repo', repo]]
-    return [
-      {
-        id: `chart/${repo}/${name}`,
-        requiredObject: { kind: 'Chart', namespace: null, name },
-        title: t`The control plane can download the chart ${name} (the command only tries it from your machine)`,
-        command: formatCommandText(
-          'helm show chart',
-          ...source,
-          ...(version ? [['--version', version] as const] : []),
-        ),
-      },
-    ]
-  })
+export function listChartDownloadChecks(values: JsonObject): readonly HostCheck[] {
+  const helmEntries = read.objectList(values, splitDottedPath('experimental.deploy.vcluster.helm'))
+  return helmEntries.map(buildChartDownloadCheck).filter((check) => check !== null)
+}
+
+/** Returns null if the entry is invalid or downloads nothing. */
+function buildChartDownloadCheck(helmEntry: JsonObject): HostCheck | null {
+  const name = read.string(helmEntry, ['chart', 'name'])
+  const version = read.scalarAsString(helmEntry, ['chart', 'version'])
+  const repoUrl = stripCredentials(read.string(helmEntry, ['chart', 'repo']))
+  const isValid = objectNamePattern.test(name) && chartRepoUrlPattern.test(repoUrl)
+  const isChartEmbedded = read.string(helmEntry, ['bundle']) !== ''
+  if (!isValid || isChartEmbedded) return null
+  const chartArguments: (string | ShellOption)[] = repoUrl.startsWith('oci:')
+    ? [`${repoUrl}/${name}`]
+    : [name, ['--repo', repoUrl]]
+  if (version !== '') chartArguments.push(['--version', version])
+  return {
+    id: `chart/${repoUrl}/${name}`,
+    requiredObject: { kind: 'Chart', namespace: null, name },
+    title: t`The control plane can download the chart ${name} (the command only tries it from your machine)`,
+    command: formatCommandText('helm show chart', ...chartArguments),
+  }
+}
+
+/**
+ * Removes the parts of a URL that can contain credentials, and a trailing slash:
+ * `https://me:secret@example.com/charts/?token=abc` becomes `https://example.com/charts`.
+ */
+function stripCredentials(url: string): string {
+  return url.replace(urlCredentialsPattern, '//').replace(urlSuffixPattern, '')
+}
+
+function hasPrivateNodes(values: JsonObject): boolean {
+  return read.switchAsString(values, ['privateNodes', 'enabled']) === 'true'
+}

@@ -6,7 +6,7 @@ import { bytesPerGibibyte, quantityToNumber } from '../../text/formats/quantity.
 import type { HostFacts, HostNode, Taint } from '../host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { groupItems } from '../../text/values/group-by.ts'
+import type { LabelRequirement } from './check.ts'
 import { findContradictedLabel, readNodeLabel, meetsLabels } from './node-labels.ts'
 import { listNodeRequirements } from './nodes.ts'
 
@@ -19,37 +19,56 @@ export interface NodeFit {
   readonly unfitNodesByReason: ReadonlyMap<string, readonly HostNode[]>
 }
 
-type Pods = Pick<Workload, 'podSpec' | 'containers' | 'initContainers'>
+type PodTemplate = Pick<Workload, 'podSpec' | 'containers' | 'initContainers'>
+
+/** A node matches a selector if it meets all of its requirements. */
+type NodeSelector = readonly LabelRequirement[]
+
+/** Matches the prefix of a taint key, such as `node-role.kubernetes.io/`. */
+const keyPrefixPattern = /^.*\//
 
 /**
- * Sorts the host cluster's nodes by whether they can run the pods. Unknown properties never rule a node out.
- * Null if nodes were not read.
+ * Groups the host cluster's nodes by whether they can run the pods. Unknown properties never rule a node out.
+ * Returns null if nodes were not read.
  */
-export function findFittingNodes({ nodes }: HostFacts, pods: Pods): NodeFit | null {
+export function findFittingNodes({ nodes }: HostFacts, podTemplate: PodTemplate): NodeFit | null {
   if (!nodes) return null
-  // Without other nodes, pods run on the control-plane nodes of the host.
+  const findUnfitReason = createUnfitReasonFinder(nodes, podTemplate)
+  const fittingNodes: HostNode[] = []
+  const unfitNodesByReason = new Map<string, HostNode[]>()
+  for (const node of nodes) {
+    const reason = findUnfitReason(node)
+    if (reason === null) fittingNodes.push(node)
+    else if (unfitNodesByReason.has(reason)) unfitNodesByReason.get(reason)?.push(node)
+    else unfitNodesByReason.set(reason, [node])
+  }
+  return { fitting: fittingNodes, unfitNodesByReason }
+}
+
+/** Creates a function that returns the first reason why a node cannot run the pods, or null if it can. */
+function createUnfitReasonFinder(
+  nodes: readonly HostNode[],
+  podTemplate: PodTemplate,
+): (node: HostNode) => string | null {
+  // Without worker nodes, pods run on the control-plane nodes of the host cluster.
   const hasWorkers = nodes.some(({ isControlPlane }) => !isControlPlane)
-  // The label requirements of the pods, as alternatives: a node must meet one of them.
-  const needs = listNodeRequirements(pods.podSpec)
-  const requests = sumPodRequests(pods)
+  const tolerations = read.objectList(podTemplate.podSpec, ['tolerations'])
+  const alternativeSelectors = listNodeRequirements(podTemplate.podSpec)
+  const requests = sumPodRequests(podTemplate)
   // The facts lack the label kubernetes.io/hostname. It usually equals the node's name, so a pin that matches
   // no name is ignored.
-  const pinnedNode = nodes.find(({ name }) => name === findPinnedNodeName(pods))
-  const findReason = (node: HostNode): string | null => {
-    const state = describeUnusableState(node)
-    if (state !== null) return state
+  const pinnedNodeName = findPinnedNodeName(podTemplate)
+  const pinnedNode = nodes.find(({ name }) => name === pinnedNodeName)
+  return (node) => {
+    const unusableState = describeUnusableState(node)
+    if (unusableState !== null) return unusableState
     if (pinnedNode && node !== pinnedNode) return t`pinned to ${pinnedNode.name}`
-    const taint = describeBlockingTaint(node, read.objectList(pods.podSpec, ['tolerations']), hasWorkers)
-    if (taint !== null) return taint
-    if (needs.length > 0 && needs.every((alternative) => meetsLabels(node, alternative) === false))
-      return describeWrongLabels(node, needs)
-    return describeMissingResources(node, requests)
+    return (
+      describeBlockingTaint(node, tolerations, hasWorkers) ??
+      describeWrongLabels(node, alternativeSelectors) ??
+      describeMissingResources(node, requests)
+    )
   }
-  // Nodes that fit have the empty reason.
-  const nodesByReason = new Map(groupItems(nodes, (node) => findReason(node) ?? ''))
-  const fittingNodes = nodesByReason.get('') ?? []
-  nodesByReason.delete('')
-  return { fitting: fittingNodes, unfitNodesByReason: nodesByReason }
 }
 
 function describeUnusableState({ ready, schedulable, os }: HostNode): string | null {
@@ -67,7 +86,7 @@ export const isTolerated = ({ key, effect }: Taint, tolerations: readonly JsonOb
       ['', effect].includes(read.string(toleration, ['effect'])),
   )
 
-/** The taint that keeps the pods away. */
+/** Names the taint that keeps the pods away, or returns null if there is none. */
 function describeBlockingTaint(
   { taints, isControlPlane }: HostNode,
   tolerations: readonly JsonObject[],
@@ -78,14 +97,24 @@ function describeBlockingTaint(
   const taint = taints.find(
     (nodeTaint) => nodeTaint.effect !== 'PreferNoSchedule' && !isTolerated(nodeTaint, tolerations),
   )
-  return taint ? t`taint ${taint.key.replace(/^.*\//, '')}` : null
+  if (!taint) return null
+  const shortKey = taint.key.replace(keyPrefixPattern, '')
+  return t`taint ${shortKey}`
 }
 
-/** The labels of the node that the pods do not accept: `kubernetes.io/arch=arm64`. */
-function describeWrongLabels(node: HostNode, needs: ReturnType<typeof listNodeRequirements>): string {
-  const unmetNeeds = needs.flat().filter((need) => meetsLabels(node, [need]) === false)
-  const labels = [...new Set(unmetNeeds.map(({ key }) => `${key}=${readNodeLabel(node, key) ?? ''}`))]
-  return labels.join(', ')
+/**
+ * Names the labels of the node that the pods do not accept, such as `kubernetes.io/arch=arm64`. Returns null
+ * if the node may match one of the selectors.
+ */
+function describeWrongLabels(node: HostNode, alternativeSelectors: readonly NodeSelector[]): string | null {
+  const isKnownMismatch = (selector: NodeSelector): boolean => meetsLabels(node, selector) === false
+  const isRuledOut = alternativeSelectors.length > 0 && alternativeSelectors.every(isKnownMismatch)
+  if (!isRuledOut) return null
+  const unmetRequirements = alternativeSelectors
+    .flat()
+    .filter((requirement) => isKnownMismatch([requirement]))
+  const labels = new Set(unmetRequirements.map(({ key }) => `${key}=${readNodeLabel(node, key) ?? ''}`))
+  return [...labels].join(', ')
 }
 
 function describeMissingResources(
@@ -103,4 +132,4 @@ function describeMissingResources(
 
 /** Whether no node can ever match the selector together with the affinity. */
 export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
-  listNodeRequirements(podSpec).every((needs) => findContradictedLabel(needs) !== undefined)
+  listNodeRequirements(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)

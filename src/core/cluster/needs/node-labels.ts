@@ -3,10 +3,10 @@ import type { HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement } from './check.ts'
 
 // Evaluates node selectors and node affinity against the nodes of the host cluster. Only a few labels of a
-// node are known, so an answer can also be "unknown".
+// node are known, so the result of a check is true, false, or null if the facts do not tell.
 
 /** The well-known node labels, and the field of `HostNode` that holds each value. */
-const knownLabels: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zone'>> = {
+const nodeFieldsByLabel: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zone'>> = {
   'kubernetes.io/arch': 'arch',
   'beta.kubernetes.io/arch': 'arch',
   'kubernetes.io/os': 'os',
@@ -17,29 +17,44 @@ const knownLabels: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zone'>> 
   'failure-domain.beta.kubernetes.io/zone': 'zone',
 }
 
-/** The value of a label: null if the node does not have it, undefined if that is not known. */
+const integerPattern = /^[+-]?\d+$/
+
+/**
+ * Returns the value of a label. As everywhere in the host facts, it is null if the node does not have the
+ * label, and undefined if that was not read.
+ */
 export function readNodeLabel(node: HostNode, key: string): string | null | undefined {
-  const fact = Object.hasOwn(knownLabels, key) ? knownLabels[key] : undefined
-  const value = fact && node[fact]
-  // On AKS, a node without a zone has the label, too. Its value is the number of a fault domain.
-  return value === null && fact === 'zone' && node.name.startsWith('aks-') ? undefined : value
+  const fieldName = Object.hasOwn(nodeFieldsByLabel, key) ? nodeFieldsByLabel[key] : undefined
+  if (fieldName === undefined) return undefined
+  const value = node[fieldName]
+  // On AKS, a node without a zone still has the zone label, with the number of a fault domain. The facts do
+  // not contain that number, so the value is unknown.
+  const isAksNodeWithoutZone = fieldName === 'zone' && value === null && node.name.startsWith('aks-')
+  return isAksNodeWithoutZone ? undefined : value
 }
 
-/** Whether a node meets all requirements for its labels; null if that is not known. */
-export function meetsLabels(node: HostNode, needs: readonly LabelRequirement[]): boolean | null {
-  const answers = needs.map((need) => meetsLabel(readNodeLabel(node, need.key), need))
-  if (answers.includes(false)) return false
-  return answers.includes(null) ? null : true
+/** Checks whether a node meets all requirements for its labels. Returns null if that is not known. */
+export function meetsLabels(node: HostNode, requirements: readonly LabelRequirement[]): boolean | null {
+  const results = requirements.map((requirement) => {
+    if (isInvalidComparison(requirement)) return false
+    const value = readNodeLabel(node, requirement.key)
+    const isValueKnown = value !== undefined
+    return isValueKnown ? checkLabelValue(value, requirement) : null
+  })
+  if (results.includes(false)) return false
+  return results.includes(null) ? null : true
 }
 
-function meetsLabel(
-  value: string | null | undefined,
-  { operator, values }: LabelRequirement,
-): boolean | null {
-  // `Gt` and `Lt` compare with an integer, and match no node without one.
+/** `Gt` and `Lt` compare with an integer, and match no node without one. */
+function isInvalidComparison({ operator, values }: LabelRequirement): boolean {
   const isComparison = operator === 'Gt' || operator === 'Lt'
-  if (isComparison && !/^[+-]?\d+$/.test(values[0] ?? '')) return false
-  if (value === undefined) return null
+  return isComparison && !integerPattern.test(values[0] ?? '')
+}
+
+/**
+ * Applies the operator of a requirement to the value of a label, which is null if the node lacks the label.
+ */
+function checkLabelValue(value: string | null, { operator, values }: LabelRequirement): boolean | null {
   switch (operator) {
     case 'Exists':
       return value !== null
@@ -62,12 +77,24 @@ function meetsLabel(
  * The label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`;
  * undefined if there is none.
  */
-export function findContradictedLabel(needs: readonly LabelRequirement[]): string | undefined {
-  const needsPerKey = groupItems(needs, ({ key }) => key)
-  for (const [key, keyNeeds] of needsPerKey) {
+export function findContradictedLabel(requirements: readonly LabelRequirement[]): string | undefined {
+  const requirementsByKey = groupItems(requirements, ({ key }) => key)
+  for (const [key, keyRequirements] of requirementsByKey) {
     // Only a value that the first `In` lists can meet all requirements.
-    const values = keyNeeds.find((need) => need.operator === 'In' && need.values.length > 0)?.values
-    if (values?.every((value) => keyNeeds.some((need) => !meetsLabel(value, need)))) return key
+    const firstInRequirement = keyRequirements.find(
+      ({ operator, values }) => operator === 'In' && values.length > 0,
+    )
+    if (!firstInRequirement) continue
+    const hasAcceptedValue = firstInRequirement.values.some((value) =>
+      meetsAllRequirements(value, keyRequirements),
+    )
+    if (!hasAcceptedValue) return key
   }
   return undefined
+}
+
+function meetsAllRequirements(value: string, requirements: readonly LabelRequirement[]): boolean {
+  return requirements.every(
+    (requirement) => !isInvalidComparison(requirement) && checkLabelValue(value, requirement) === true,
+  )
 }
