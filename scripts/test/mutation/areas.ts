@@ -56,11 +56,11 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: [
       ...modules(
         'core/exchange/installers/fleet',
-        'cluster-files index loop pull-request-workflow split steps writer',
+        'cluster-files etcd-advice index loop pull-request-workflow split steps writer',
       ),
       ...modules(
         'core/exchange/installers',
-        'argo-cd/several argo-cd/pull-requests flux/several terraform/several',
+        'argo-cd/application-set argo-cd/named-fleet argo-cd/pull-requests flux/several terraform/several',
       ),
     ],
     tests: ['core/exchange/installers/fleet/*', 'wizard/actions/fleet*', 'wizard/delivery/deliver.contract'],

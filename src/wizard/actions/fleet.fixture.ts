@@ -10,15 +10,15 @@ export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): Fle
     acted(config, { type: 'edit', patch: { release: placeholderRelease } }),
   ).minimalOverrides
   const catalog = charts.getCatalog(config.chart)
-  const output = writeFleet(getFleetSupport(target), {
+  const result = writeFleet(getFleetSupport(target), {
     fleet,
     config,
     catalog,
     text: viewOf(config).valuesYaml,
     probed,
   })
-  if (typeof output === 'string') throw new Error(output)
-  return output
+  if (!result.ok) throw new Error(result.message)
+  return result.output
 }
 
 /** A config with several members of embedded etcd. The replica count comes from `firstVisit`. */

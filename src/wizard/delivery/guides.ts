@@ -126,7 +126,7 @@ export function buildFleetGuide(
     patch: { release: placeholderRelease },
   })
   const valuesWithPlaceholderName = operations.derive(placeholderConfig).minimalOverrides
-  const outputOrProblem = writeFleet(getFleetSupport(request.target), {
+  const fleetResult = writeFleet(getFleetSupport(request.target), {
     fleet,
     config,
     catalog,
@@ -134,9 +134,9 @@ export function buildFleetGuide(
     probed: valuesWithPlaceholderName,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
-  if (typeof outputOrProblem === 'string') return buildFailedGuide(outputOrProblem)
+  if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
 
-  const output = outputOrProblem
+  const { output } = fleetResult
   const memberSteps = buildMemberSteps(fleet, { ...request, config: placeholderConfig, catalog }, operations)
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),

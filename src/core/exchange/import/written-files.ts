@@ -8,176 +8,250 @@ import {
 } from './shell-words.ts'
 import { trackScriptVariables } from './variables.ts'
 
-// Finds the files that are embedded in a script or guide: here-documents (`cat > values.yaml <<EOF`),
-// here-strings of PowerShell, and fenced code blocks.
-
-const hereDocument = /(?<!<)<<-?[ \t]*(["']|\\)?(\w[\w-]*)["']?/
-const hereString = /@(["'])[ \t]*$/
-/**
- * Matches the assignment of the text to a variable. Up to version 1.4, our command for the vCluster CLI
- * stored it in base64, which that CLI decodes: `{ values=$(base64); } <<'VALUES'`.
- */
-const targetVariable =
-  /(\w+)[ \t]*=[ \t]*(?:"?\$\((?:cat\b|base64\))|@["']|\[Convert\]::ToBase64String\()|\bread\b.* (\w+)\s*$/
-/** Captures the file after `>`, `tee`, or `Out-File` and its relatives in PowerShell. */
-const targetFile =
-  /(?:(?<!2)>|\btee[ \t]+(?:-a[ \t]+)?|\b(?:Out-File|Set-Content|Add-Content)[ \t]+(?:-(?:File)?Path[ \t]+)?)[ \t]*(?!\/dev\/)((?:\$\(\w+\)|[^\s<>|&;()-])(?:\$\(\w+\)|[^\s<>|&;()])*)/i
-
 export type { WrittenFile } from './echoed-files.ts'
 
-/** Languages of code blocks that contain commands, with files written inside. */
-const scriptFence =
-  /^\s*(?:[`~]{3,}|\{code:)[ \t]*(?:ba|z|k|c)?(?:sh|shell|console|powershell|ps1?|terminal|cmd|bat|dockerfile|make|makefile|shell-session)\b/i
-const yamlFence = /^\s*(?:[`~]{3,}|\{code:)[ \t{.]*(?:ya?ml|helm)\b/i
+// Finds the files whose content is written inline in a script or guide: here-documents
+// (`cat > values.yaml <<EOF`), fenced code blocks, and the strings of `echo`. A here-string of PowerShell
+// (`@" … "@`) counts as a here-document.
 
-/** An embedded file whose start has been found, but not yet its end. */
-interface OpenFile {
-  /** The text that may name the file: the command, or the caption of a code block. */
-  readonly head: string
-  readonly line: number
-  readonly isBlock: boolean
-  readonly variables: ShellVariableLookup
-  /** Whether the shell fills in variables. */
-  readonly isExpanded: boolean
-  /** Checks whether a line closes the file. */
-  ends(line: string): boolean
+/** What the opening line of an inline file tells about the file. */
+interface FileOpening {
+  /** The text that may name the file: the command of a here-document, or the text around a code fence. */
+  readonly introduction: string
+  readonly contentStartIndex: number
+  readonly isCodeBlock: boolean
+  readonly findVariable: ShellVariableLookup
+  readonly shouldExpandShellVariables: boolean
+  readonly isClosingLine: (line: string) => boolean
 }
 
-function openHereDocument(
-  lines: readonly string[],
-  index: number,
-  variables: ShellVariableLookup,
-): OpenFile | null {
-  const line = lines[index] ?? ''
-  // A `#` before one of these programs is the prompt of root, not a comment.
-  if (line.trimStart().startsWith('#') && !/^#\s*(?:cat|tee|helm|kubectl)\b/.test(line)) return null
-  const [, quote, delimiter] = hereDocument.exec(line) ?? []
-  const [, hereStringQuote] = hereString.exec(line) ?? []
-  if (delimiter === undefined && hereStringQuote === undefined) return null
-  // The text begins after the whole command.
-  let end = index + 1
-  while (lines[end - 1]?.endsWith('\\') === true) end++
-  const head = lines.slice(index, end).join(' ').replace(hereDocument, '').slice(0, maxHeaderLength)
-  return {
-    head,
-    line: end,
-    isBlock: false,
-    variables,
-    isExpanded: delimiter === undefined ? hereStringQuote === '"' : quote === undefined,
-    ends: (other) =>
-      delimiter === undefined
-        ? other.trimStart().startsWith(`${hereStringQuote ?? ''}@`)
-        : other.trim().replace(/\)"?$/, '') === delimiter,
-  }
+interface CodeBlockOpening extends FileOpening {
+  readonly isYaml: boolean
+  /** A block with commands is not a file itself, but it may contain here-documents. */
+  isScript: boolean
 }
+
+type HereDocumentSyntax = Pick<FileOpening, 'shouldExpandShellVariables' | 'isClosingLine'>
 
 /** Limits the work of the patterns. No real script has a longer command. */
-const maxHeaderLength = 1000
+const maxIntroductionLength = 1000
 
-/** Finds the files that a text contains, in order. */
+/** Matches `<<EOF`, `<<-'EOF'` or `<<\EOF`, but not `<<<`. */
+const hereDocumentPattern = /(?<!<)<<-?[ \t]*(?<quote>["']|\\)?(?<delimiter>\w[\w-]*)["']?/
+/** Matches `@"` or `@'` at the end of a line. */
+const hereStringPattern = /@(?<quote>["'])[ \t]*$/
+/** Matches the `)` or `)"` after the delimiter of a here-document inside `"$(cat <<EOF`. */
+const substitutionEndPattern = /\)"?$/
+/** Matches `# cat` or `# helm`, where the `#` is the prompt of root and not a comment. */
+const rootPromptPattern = /^#\s*(?:cat|tee|helm|kubectl)\b/
+/**
+ * Matches the variable that receives a here-document: `values=$(cat`, `$values = @"` or `read -r values`. It
+ * also matches the base64 form that the wizard printed up to its version 1.4: `values=$(base64)`.
+ */
+const destinationVariablePattern =
+  /(?<assignedName>\w+)[ \t]*=[ \t]*(?:"?\$\((?:cat\b|base64\))|@["']|\[Convert\]::ToBase64String\()|\bread\b.* (?<readName>\w+)\s*$/
+/**
+ * Matches the file that receives a here-document: `> a.yaml`, `tee -a a.yaml` or `Out-File -FilePath a.yaml`.
+ * It skips `2>` and files in `/dev/`.
+ */
+const destinationFilePattern =
+  /(?:(?<!2)>|\btee[ \t]+(?:-a[ \t]+)?|\b(?:Out-File|Set-Content|Add-Content)[ \t]+(?:-(?:File)?Path[ \t]+)?)[ \t]*(?!\/dev\/)(?<fileName>(?:\$\(\w+\)|[^\s<>|&;()-])(?:\$\(\w+\)|[^\s<>|&;()])*)/i
+/** Matches the ways to append to a file, such as `>>` and `tee -a`. */
+const appendPattern = />>|\btee +-a\b|Add-Content|-Append\b/i
+/** Matches `cat` or `cat >&2` without a destination, which only shows the text to the user. */
+const printOnlyPattern = /^\s*cat\s*(?:1?>&2\s*)?$/
+/** Matches the opening fence of a block with commands, such as `~~~bash` or Jira's `{code:shell}`. */
+const scriptFencePattern =
+  /^\s*(?:[`~]{3,}|\{code:)[ \t]*(?:ba|z|k|c)?(?:sh|shell|console|powershell|ps1?|terminal|cmd|bat|dockerfile|make|makefile|shell-session)\b/i
+/** Matches the opening fence of a YAML block, such as `~~~yaml`. */
+const yamlFencePattern = /^\s*(?:[`~]{3,}|\{code:)[ \t{.]*(?:ya?ml|helm)\b/i
+/** Matches `config/values.yaml` in a sentence. */
+const yamlFileNamePattern = /(?<![\w./-])[\w./-]+\.ya?ml\b/
+const lineBreakPattern = /\r?\n/
+
+/** Finds the inline files of a text, in the order of their lines. */
 export function findWrittenFiles(
   text: string,
   getLineVariables = trackScriptVariables(text),
 ): readonly WrittenFile[] {
-  const files: WrittenFile[] = []
-  const lines = text.split(/\r?\n/)
-  let hereDoc: OpenFile | null = null
-  // The current code block. One with commands (`isScript`) is not a file itself, but may contain files.
-  let block: (OpenFile & { isScript: boolean }) | null = null
-  for (const [index, line] of lines.entries()) {
-    if (hereDoc) {
-      if (index < hereDoc.line || !hereDoc.ends(line)) continue
-      files.push(buildFile(lines.slice(hereDoc.line, index), hereDoc, line))
-      hereDoc = null
-      continue
+  const files = [
+    ...findHereDocumentsAndCodeBlocks(text.split(lineBreakPattern), getLineVariables),
+    ...findEchoedFiles(text, getLineVariables),
+  ]
+  return files.toSorted((a, b) => a.line - b.line)
+}
+
+/**
+ * Returns the here-documents and code blocks as the YAML documents of one text, in which every line keeps its
+ * number. Returns null if there are none.
+ */
+export function joinEmbeddedFiles(text: string): string | null {
+  const files = findWrittenFiles(text).filter((file) => !file.isEchoed)
+  if (files.length === 0) return null
+  const joinedLines = text.split(lineBreakPattern).map(() => '')
+  for (const file of files) {
+    const openingLineIndex = file.line - 1
+    joinedLines[openingLineIndex] = '---'
+    // The content ends with a line break, so the last piece of the split is not a line.
+    const contentLines = file.text.split('\n').slice(0, -1)
+    for (const [offset, line] of contentLines.entries()) {
+      joinedLines[file.line + offset] = line === '' ? '' : ' '.repeat(file.indent) + line
     }
-    if (block?.ends(line)) {
-      if (!block.isScript) files.push(buildFile(lines.slice(block.line, index), block))
-      block = null
-      continue
-    }
-    const variables = getLineVariables(index)
-    const isInYamlBlock: boolean =
-      block !== null && !block.isScript && yamlFence.test(lines[block.line - 1] ?? '')
-    // In YAML, `<<` is a merge key.
-    hereDoc = isInYamlBlock ? null : openHereDocument(lines, index, variables)
-    if (hereDoc && block) block.isScript = true
-    const ends: OpenFile['ends'] | null = block || hereDoc ? null : createClosingFenceTest(line)
-    if (ends)
-      block = {
-        head: getCaption(lines, index),
-        line: index + 1,
-        isBlock: true,
-        variables: () => undefined,
-        isExpanded: false,
-        isScript: scriptFence.test(line),
-        ends,
-      }
   }
-  // A paste may end early.
-  const unclosedFile = hereDoc ?? (block?.isScript === false ? block : null)
-  if (unclosedFile) files.push(buildFile(lines.slice(unclosedFile.line), unclosedFile))
-  return [...files, ...findEchoedFiles(text, getLineVariables)].toSorted((a, b) => a.line - b.line)
+  return joinedLines.join('\n')
+}
+
+function findHereDocumentsAndCodeBlocks(
+  lines: readonly string[],
+  getLineVariables: (lineIndex: number) => ShellVariableLookup,
+): readonly WrittenFile[] {
+  const files: WrittenFile[] = []
+  let currentBlock: CodeBlockOpening | null = null
+  for (let index = 0; index < lines.length; index++) {
+    if (currentBlock?.isClosingLine(lines[index] ?? '')) {
+      if (!currentBlock.isScript) files.push(buildFile(currentBlock, lines, index))
+      currentBlock = null
+      continue
+    }
+    const findVariable = getLineVariables(index)
+    // In YAML, `<<` is a merge key and does not open a here-document.
+    const hereDocument: FileOpening | null = currentBlock?.isYaml
+      ? null
+      : parseHereDocumentOpening(lines, index, findVariable)
+    if (hereDocument) {
+      if (currentBlock) currentBlock.isScript = true
+      const closingIndex = findClosingIndex(hereDocument, lines)
+      files.push(buildFile(hereDocument, lines, closingIndex))
+      index = closingIndex
+    } else {
+      currentBlock ??= parseCodeBlockOpening(lines, index)
+    }
+  }
+  // A pasted text may end in the middle of a code block.
+  if (currentBlock && !currentBlock.isScript) files.push(buildFile(currentBlock, lines, lines.length))
+  return files
+}
+
+/** Returns the index of the closing line, or the number of lines if the text ends before it. */
+function findClosingIndex(
+  { contentStartIndex, isClosingLine }: FileOpening,
+  lines: readonly string[],
+): number {
+  for (let index = contentStartIndex; index < lines.length; index++) {
+    if (isClosingLine(lines[index] ?? '')) return index
+  }
+  return lines.length
+}
+
+function parseHereDocumentOpening(
+  lines: readonly string[],
+  index: number,
+  findVariable: ShellVariableLookup,
+): FileOpening | null {
+  const line = lines[index] ?? ''
+  const isComment = line.trimStart().startsWith('#') && !rootPromptPattern.test(line)
+  if (isComment) return null
+  const syntax = parseShellSyntax(line) ?? parsePowerShellSyntax(line)
+  if (!syntax) return null
+  // A backslash continues the command on the next line. The content begins after the whole command.
+  let lastCommandIndex = index
+  while (lines[lastCommandIndex]?.endsWith('\\') === true) lastCommandIndex++
+  const contentStartIndex = lastCommandIndex + 1
+  const command = lines.slice(index, contentStartIndex).join(' ')
+  const introduction = command.replace(hereDocumentPattern, '').slice(0, maxIntroductionLength)
+  return { ...syntax, introduction, contentStartIndex, isCodeBlock: false, findVariable }
+}
+
+function parseShellSyntax(openingLine: string): HereDocumentSyntax | null {
+  const { quote, delimiter } = hereDocumentPattern.exec(openingLine)?.groups ?? {}
+  if (delimiter === undefined) return null
+  return {
+    shouldExpandShellVariables: quote === undefined,
+    isClosingLine: (line) => line.trim().replace(substitutionEndPattern, '') === delimiter,
+  }
+}
+
+function parsePowerShellSyntax(openingLine: string): HereDocumentSyntax | null {
+  const quote = hereStringPattern.exec(openingLine)?.groups?.['quote']
+  if (quote === undefined) return null
+  return {
+    shouldExpandShellVariables: quote === '"',
+    isClosingLine: (line) => line.trimStart().startsWith(`${quote}@`),
+  }
+}
+
+function parseCodeBlockOpening(lines: readonly string[], index: number): CodeBlockOpening | null {
+  const line = lines[index] ?? ''
+  const isClosingLine = createClosingFenceTest(line)
+  const isOpeningFence = isClosingLine !== null
+  if (!isOpeningFence) return null
+  return {
+    introduction: getCodeBlockIntroduction(lines, index),
+    contentStartIndex: index + 1,
+    isCodeBlock: true,
+    findVariable: () => undefined,
+    shouldExpandShellVariables: false,
+    isClosingLine,
+    isYaml: yamlFencePattern.test(line),
+    isScript: scriptFencePattern.test(line),
+  }
 }
 
 /**
  * Returns the text in which a guide may name a code block: its opening fence, a comment on its first line,
  * and the sentence above it.
  */
-function getCaption(lines: readonly string[], index: number): string {
-  const [fence = '', firstLine = ''] = lines.slice(index, index + 2)
-  const sentenceAbove = lines[index - 1]?.trim() || (lines[index - 2] ?? '')
-  return [fence, firstLine.trimStart().startsWith('#') ? firstLine : '', sentenceAbove]
-    .join(' ')
-    .slice(0, maxHeaderLength)
+function getCodeBlockIntroduction(lines: readonly string[], fenceIndex: number): string {
+  const [fence = '', firstLine = ''] = lines.slice(fenceIndex, fenceIndex + 2)
+  const comment = firstLine.trimStart().startsWith('#') ? firstLine : ''
+  // A blank line may separate the sentence from the fence.
+  const sentenceAbove = lines[fenceIndex - 1]?.trim() || (lines[fenceIndex - 2] ?? '')
+  return [fence, comment, sentenceAbove].join(' ').slice(0, maxIntroductionLength)
 }
 
-function findFileName({ head, isBlock, variables }: OpenFile, closingLine: string): string | null {
-  if (isBlock) return /(?<![\w./-])[\w./-]+\.ya?ml\b/.exec(head)?.[0] ?? null
-  const file = (targetFile.exec(head) ?? targetFile.exec(closingLine))?.[1]
-  if (file !== undefined) return unquoteShellWord(file, variables)
-  const [, assigned, readVariable] = targetVariable.exec(head) ?? []
-  const name = assigned ?? readVariable
-  return name === undefined ? null : `\${${name}}`
-}
-
-function buildFile(lines: readonly string[], openFile: OpenFile, closingLine = ''): WrittenFile {
-  const { head, line, isBlock, variables, isExpanded } = openFile
-  const smallestIndent = lines.reduce(
-    (smallest, fileLine) => (fileLine.trim() === '' ? smallest : Math.min(smallest, fileLine.search(/\S/))),
-    Infinity,
-  )
-  const indent = smallestIndent === Infinity ? 0 : smallestIndent
+function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): WrittenFile {
+  const { introduction, contentStartIndex, isCodeBlock } = opening
+  const contentLines = lines.slice(contentStartIndex, closingIndex)
+  // PowerShell names the destination on the closing line: `"@ | Out-File values.yaml`.
+  const closingLine = lines[closingIndex] ?? ''
+  const indent = measureCommonIndent(contentLines)
+  const resolvedLines = contentLines.map((line) => resolveVariables(line.slice(indent), opening))
   return {
-    name: findFileName(openFile, closingLine),
-    isBlock,
-    isAppended: !isBlock && />>|\btee +-a\b|Add-Content|-Append\b/i.test(`${head} ${closingLine}`),
-    // A `cat` without a target only shows the text to the user.
-    isShown: !isBlock && /^\s*cat\s*(?:1?>&2\s*)?$/.test(head),
-    text: lines
-      .map((fileLine) => fileLine.slice(indent))
-      .map(
-        (fileLine) =>
-          `${isExpanded ? expandShellVariables(fileLine, variables, { isFileContent: true }) : fillCiTemplateVariables(fileLine, variables)}\n`,
-      )
-      .join(''),
+    name: isCodeBlock ? findYamlFileName(introduction) : findHereDocumentDestination(opening, closingLine),
+    isBlock: isCodeBlock,
+    isAppended: !isCodeBlock && appendPattern.test(`${introduction} ${closingLine}`),
+    isShown: !isCodeBlock && printOnlyPattern.test(introduction),
+    text: resolvedLines.map((line) => `${line}\n`).join(''),
     indent,
-    line,
+    line: contentStartIndex,
   }
 }
 
-/**
- * Returns the embedded files as the YAML documents of one text, in which every line keeps its number. Returns
- * null if there are none.
- */
-export function joinEmbeddedFiles(text: string): string | null {
-  const files = findWrittenFiles(text).filter(({ isEchoed }) => !isEchoed)
-  if (files.length === 0) return null
-  const lines = text.split(/\r?\n/).map(() => '')
-  for (const file of files) {
-    lines[file.line - 1] = '---'
-    for (const [index, line] of file.text.split('\n').slice(0, -1).entries())
-      lines[file.line + index] = line === '' ? '' : ' '.repeat(file.indent) + line
-  }
-  return lines.join('\n')
+function measureCommonIndent(lines: readonly string[]): number {
+  const indents = lines.filter((line) => line.trim() !== '').map((line) => line.search(/\S/))
+  if (indents.length === 0) return 0
+  return indents.reduce((smallest, indent) => Math.min(smallest, indent))
+}
+
+function resolveVariables(line: string, { shouldExpandShellVariables, findVariable }: FileOpening): string {
+  if (shouldExpandShellVariables) return expandShellVariables(line, findVariable, { isFileContent: true })
+  // A CI system fills in `${{ env.NAME }}` before the shell runs, so a quoted delimiter does not prevent it.
+  return fillCiTemplateVariables(line, findVariable)
+}
+
+function findYamlFileName(text: string): string | null {
+  return yamlFileNamePattern.exec(text)?.[0] ?? null
+}
+
+/** Returns the file that receives a here-document, `${NAME}` if a variable receives it, or else null. */
+function findHereDocumentDestination(
+  { introduction, findVariable }: FileOpening,
+  closingLine: string,
+): string | null {
+  const fileMatch = destinationFilePattern.exec(introduction) ?? destinationFilePattern.exec(closingLine)
+  const quotedFileName = fileMatch?.groups?.['fileName']
+  if (quotedFileName !== undefined) return unquoteShellWord(quotedFileName, findVariable)
+  const { assignedName, readName } = destinationVariablePattern.exec(introduction)?.groups ?? {}
+  const variableName = assignedName ?? readName
+  return variableName === undefined ? null : `\${${variableName}}`
 }

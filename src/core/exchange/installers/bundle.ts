@@ -2,108 +2,128 @@ import { t } from '../../../i18n/index.ts'
 import { resolveDeploymentMode } from '../../cluster/assumptions/assume.ts'
 import type { TargetFile } from './shared/target-file.ts'
 import type { DownloadInput } from './shared/target.ts'
-import { buildTargetFiles, targetIds, getTarget } from './targets.ts'
+import { buildTargetFiles, type TargetId, targetIds, getTarget } from './targets.ts'
 
-// The bundle is the zip that a user downloads to get the files for all targets at once. A target is a way to
-// install the virtual cluster, such as Helm, Flux or plain manifests.
+// Builds the zip with which a user downloads a virtual cluster in all formats at once, such as Helm, Flux and
+// plain manifests. The zip has a README with one section for each format.
 
-/** A target's section in the README. */
-interface Section {
+/** What one download format contributes to the zip and to its README. */
+interface FormatSection {
   readonly title: string
   readonly description: string
-  /** The files, with their names within the bundle. */
+  /** The files, with their paths within the zip. */
   readonly files: readonly TargetFile[]
   readonly notes: readonly string[]
-  /** Why the target is not in the bundle; null if it is. */
-  readonly missing: string | null
+  /** Why the format is not in the zip; null if it is. */
+  readonly omissionReason: string | null
 }
 
-/** The README names at most this many files per target, and counts the rest. */
+/** The README names at most this many files per format, and counts the rest. */
 const maxListedFiles = 4
 
-/** Puts a text on one line and escapes Markdown syntax, because it may contain user input. */
-const escapeMarkdown = (text: string): string =>
-  text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_<>[\]#|!]/g, (character) => `\\${character}`)
-
-function formatFileList(files: readonly TargetFile[]): string {
-  const names = files.map(({ name }) => `\`${name}\``)
-  const unlistedCount = names.length - maxListedFiles
-  return unlistedCount > 0
-    ? t`${names.slice(0, maxListedFiles).join(', ')} and ${unlistedCount} more`
-    : names.join(', ')
-}
-
-function formatSection(
-  { title, description, files, notes, missing }: Section,
-  sharedNotes: ReadonlySet<string>,
-): string {
-  if (missing !== null) return `## ${title}\n\n${t`Not included.`} ${escapeMarkdown(missing)}\n`
-  const targetNotes = notes.filter((note) => !sharedNotes.has(note))
-  const list = targetNotes.map((note) => `- ${escapeMarkdown(note)}\n`).join('')
-  const notesBlock = list === '' ? '' : `\n${list}`
-  return `## ${title}\n\n${description}\n\n${t`Files: ${formatFileList(files)}`}\n${notesBlock}`
-}
-
-/** Returns the notes that all targets in the bundle share, so that they are listed only once. */
-function findSharedNotes(sections: readonly Section[]): ReadonlySet<string> {
-  const [first, ...others] = sections.filter(({ missing }) => missing === null)
-  return new Set(first?.notes.filter((note) => others.every(({ notes }) => notes.includes(note))))
-}
-
-/**
- * Writes the README of a bundle, in Markdown: what it installs, which folder is for which tool, and notes.
- */
-function formatReadme({ config, catalog }: DownloadInput, sections: readonly Section[]): string {
-  const { name, namespace, isUpgrade } = config.release
-  const sharedNotes = findSharedNotes(sections)
-  const purpose = isUpgrade
-    ? t`These files upgrade one virtual cluster.`
-    : t`These files install one virtual cluster.`
-  // Standalone and the Docker driver have no namespace, and their bundle has only one target.
-  const hasHostCluster = !resolveDeploymentMode(config)
-  const choiceHint = hasHostCluster
-    ? ` ${t`Use one of the options below: each is complete, and two of them would conflict. Each folder is self-contained.`}`
-    : ''
-  const namespaceRow = hasHostCluster ? `| ${t`Namespace`} | ${escapeMarkdown(namespace)} |\n` : ''
-  const head = `# ${t`Virtual cluster`}
-
-${purpose}${choiceHint}
-
-| | |
-|---|---|
-| ${t`Release`} | ${escapeMarkdown(name)} |
-${namespaceRow}| ${t`Chart`} | vcluster ${catalog.chartVersion} |
-`
-  const sharedNoteList = [...sharedNotes].map((note) => `- ${escapeMarkdown(note)}\n`).join('')
-  return [
-    head,
-    ...(sharedNoteList ? [`## ${t`Before you start`}\n\n${sharedNoteList}`] : []),
-    ...sections.map((section) => formatSection(section, sharedNotes)),
-  ].join('\n')
-}
+/** Matches a character with a meaning in Markdown, such as `*` or `|`. */
+const markdownSyntaxPattern = /[\\`*_<>[\]#|!]/g
 
 /**
  * Returns all files of the zip, with unique names and `README.md` first. Each folder is self-contained.
- * Targets that cannot be created, such as manifests for rejected values, are omitted, and the README says
+ * Formats that cannot be created, such as manifests for rejected values, are omitted, and the README says
  * why.
  */
 export function buildBundleFiles(input: DownloadInput): readonly TargetFile[] {
-  // Standalone or Docker, which is then the only target; null if there is a host cluster.
-  const deploymentMode = resolveDeploymentMode(input.config)
-  const includedTargets = deploymentMode
-    ? [deploymentMode]
-    : targetIds.filter((id) => getTarget(id).folderInZip !== null)
-  const sections = includedTargets.map((id): Section => {
-    const { title, description, folderInZip } = getTarget(id)
-    const section = { title, description: description() }
-    const result = buildTargetFiles(id, input)
-    if (!result.ok) return { ...section, files: [], notes: [], missing: result.message }
-    const files = result.files.map((file) => ({ ...file, name: `${folderInZip ?? ''}${file.name}` }))
-    return { ...section, files, notes: result.notes, missing: null }
-  })
-  // Targets in the same folder can have the same file, such as `values.yaml`. The map keeps it once.
-  const files = new Map(
-    sections.flatMap((section) => section.files.map((file) => [file.name, file] as const)),
-  )
-  return [{ name: 'README.md', text: formatReadme(input, sections), language: 'markdown' }, ...files.values()]
+  const sections = listBundledFormatIds(input).map((id) => buildSection(id, input))
+  // Formats in the same folder can have the same file, such as `values.yaml`. The map keeps it once.
+  const filesByName = new Map<string, TargetFile>()
+  for (const file of sections.flatMap(({ files }) => files)) filesByName.set(file.name, file)
+  const readme: TargetFile = { name: 'README.md', text: formatReadme(input, sections), language: 'markdown' }
+  return [readme, ...filesByName.values()]
+}
+
+function listBundledFormatIds({ config }: DownloadInput): readonly TargetId[] {
+  // Standalone and Docker run without a host cluster. Each has a single format, whose ID is that of the mode.
+  const deploymentMode = resolveDeploymentMode(config)
+  if (deploymentMode) return [deploymentMode]
+  return targetIds.filter((id) => getTarget(id).folderInZip !== null)
+}
+
+function buildSection(id: TargetId, input: DownloadInput): FormatSection {
+  const { title, description, folderInZip } = getTarget(id)
+  const heading = { title, description: description() }
+  const result = buildTargetFiles(id, input)
+  if (!result.ok) return { ...heading, files: [], notes: [], omissionReason: result.message }
+  const files = result.files.map((file) => ({ ...file, name: `${folderInZip ?? ''}${file.name}` }))
+  return { ...heading, files, notes: result.notes, omissionReason: null }
+}
+
+function formatReadme(input: DownloadInput, sections: readonly FormatSection[]): string {
+  const sharedNotes = findSharedNotes(sections)
+  const parts = [formatIntroduction(input)]
+  if (sharedNotes.size > 0) {
+    const title = t`Before you start`
+    parts.push(`## ${title}\n\n${formatBulletList([...sharedNotes])}`)
+  }
+  for (const section of sections) parts.push(formatSection(section, sharedNotes))
+  return parts.join('\n')
+}
+
+/** Returns the notes that all formats in the zip share, so that they are listed only once. */
+function findSharedNotes(sections: readonly FormatSection[]): ReadonlySet<string> {
+  const [firstSection, ...otherSections] = sections.filter(({ omissionReason }) => omissionReason === null)
+  const isInAllOtherSections = (note: string): boolean =>
+    otherSections.every(({ notes }) => notes.includes(note))
+  return new Set(firstSection?.notes.filter(isInAllOtherSections))
+}
+
+/** Formats the title of the README, its purpose, and a table with the release and the chart. */
+function formatIntroduction({ config, catalog }: DownloadInput): string {
+  const { name, namespace, isUpgrade } = config.release
+  // Without a host cluster, there is no namespace, and only one format.
+  const hasHostCluster = !resolveDeploymentMode(config)
+  const sentences = [
+    isUpgrade ? t`These files upgrade one virtual cluster.` : t`These files install one virtual cluster.`,
+  ]
+  const tableRows = ['| | |', '|---|---|', formatTableRow(t`Release`, escapeMarkdown(name))]
+  if (hasHostCluster) {
+    sentences.push(
+      t`Use one of the options below: each is complete, and two of them would conflict. Each folder is self-contained.`,
+    )
+    tableRows.push(formatTableRow(t`Namespace`, escapeMarkdown(namespace)))
+  }
+  tableRows.push(formatTableRow(t`Chart`, `vcluster ${catalog.chartVersion}`))
+  const title = t`Virtual cluster`
+  return `# ${title}\n\n${sentences.join(' ')}\n\n${tableRows.join('\n')}\n`
+}
+
+function formatSection(section: FormatSection, sharedNotes: ReadonlySet<string>): string {
+  const { title, description, files, notes, omissionReason } = section
+  if (omissionReason !== null) {
+    const status = t`Not included.`
+    return `## ${title}\n\n${status} ${escapeMarkdown(omissionReason)}\n`
+  }
+  const filesLine = t`Files: ${formatFileList(files)}`
+  const unsharedNotes = notes.filter((note) => !sharedNotes.has(note))
+  const notesBlock = unsharedNotes.length === 0 ? '' : `\n${formatBulletList(unsharedNotes)}`
+  return `## ${title}\n\n${description}\n\n${filesLine}\n${notesBlock}`
+}
+
+function formatFileList(files: readonly TargetFile[]): string {
+  const listedNames = files
+    .slice(0, maxListedFiles)
+    .map(({ name }) => `\`${name}\``)
+    .join(', ')
+  const unlistedCount = files.length - maxListedFiles
+  return unlistedCount > 0 ? t`${listedNames} and ${unlistedCount} more` : listedNames
+}
+
+function formatTableRow(label: string, value: string): string {
+  return `| ${label} | ${value} |`
+}
+
+function formatBulletList(items: readonly string[]): string {
+  return items.map((item) => `- ${escapeMarkdown(item)}\n`).join('')
+}
+
+/** Puts a text on one line and escapes Markdown syntax, because it may contain user input. */
+function escapeMarkdown(text: string): string {
+  const singleLine = text.replaceAll(/\s+/g, ' ')
+  return singleLine.replaceAll(markdownSyntaxPattern, (character) => `\\${character}`)
 }

@@ -1,4 +1,4 @@
-// Entry point for the files and commands of all tools. It loads on demand.
+// The entry point for the files and commands of all installers. The page loads it on demand.
 export { buildShellScript, joinScriptParts, type Script, type Shell } from '../../text/shell/script.ts'
 export { listHostRemedies } from './shared/check-host.ts'
 export { buildDeployIntoSteps } from './shared/deploy-into.ts'

@@ -14,13 +14,15 @@ import { tools } from './tools.ts'
 import { listInstallWarnings } from './shared/install-warnings.ts'
 import { buildDownloadValues } from './shared/download-values.ts'
 
-// Lists the targets: the formats in which a user can download a virtual cluster, such as a Flux HelmRelease
-// or plain manifests. A fleet is several virtual clusters that share their values.
+// Lists the formats in which a user can download a virtual cluster. Each installer, such as Helm or Flux, has
+// one format. The other formats are the plain values file and the rendered manifests.
 
-/** Targets that do not belong to an installer: the plain values file, and rendered manifests. */
-const plainTargets = {
+const formatsWithoutInstaller = {
   values: {
+    // A plain values file is installed with Helm's commands, so only its texts and files differ from Helm's
+    // format.
     ...helmTool,
+    // The title is a getter, so that it is translated when it is shown and not when this module loads.
     get title() {
       return t`Values file`
     },
@@ -37,34 +39,40 @@ const plainTargets = {
   kustomize: kustomizeTarget,
 } satisfies Record<string, DownloadFormat>
 
-/** The ID of a tool, or of a format whose files are applied by hand. */
-export type TargetId = InstallerId | keyof typeof plainTargets
+/** The ID of an installer, or of a format whose files are applied by hand. */
+export type TargetId = InstallerId | keyof typeof formatsWithoutInstaller
 
 /**
- * All targets in display order. Tools that can install a fleet come first, because they are also the most
- * common.
+ * All formats in display order. The installers that can install a fleet (several virtual clusters with shared
+ * values) come first, because they are also the most common.
  */
 export const targetIds: readonly TargetId[] = [
   ...installerIds.filter((id) => installerTraitsById[id].hasFleet),
-  ...(Object.keys(plainTargets) as TargetId[]),
+  ...(Object.keys(formatsWithoutInstaller) as TargetId[]),
   ...installerIds.filter((id) => !installerTraitsById[id].hasFleet),
 ]
 
-export const getTarget = (id: TargetId): DownloadFormat =>
-  isInstallerId(id) ? { ...tools[id], title: tools[id].names.title } : plainTargets[id]
+export function getTarget(id: TargetId): DownloadFormat {
+  if (!isInstallerId(id)) return formatsWithoutInstaller[id]
+  const installerSupport = tools[id]
+  return { ...installerSupport, title: installerSupport.names.title }
+}
 
-export const getFleetSupport = (id: TargetId): FleetSupport | null =>
-  isInstallerId(id) ? tools[id].fleetSupport : null
+/** Returns the functions that write a fleet in this format, or null if the format has no fleets. */
+export function getFleetSupport(id: TargetId): FleetSupport | null {
+  return isInstallerId(id) ? tools[id].fleetSupport : null
+}
 
 /**
- * Returns the files of a target. If there are secrets and the target has no separate file for them, all its
- * files go into the folder that Git ignores.
+ * Returns the files of a format. If there are secrets and the format has no separate file for them, all its
+ * files go into the private folder, which Git ignores.
  */
 export function buildTargetFiles(id: TargetId, input: DownloadInput): DownloadResult {
   const result = getTarget(id).buildFiles(input)
-  const hasSecrets = (input.secrets?.redactedSecrets.length ?? 0) > 0
-  if (!result.ok || !hasSecrets) return result
-  const files = result.files.some(({ name }) => isPrivateFile(name))
+  const secretSettings = input.secrets?.redactedSecrets ?? []
+  if (!result.ok || secretSettings.length === 0) return result
+  const hasSeparateSecretsFile = result.files.some(({ name }) => isPrivateFile(name))
+  const files = hasSeparateSecretsFile
     ? result.files
     : result.files.map(({ name, text }) => createPrivateFile(`${privateFolder}/${name}`, text))
   return { ...result, files: addPrivateIgnoreFile(files) }

@@ -3,6 +3,7 @@ import { getActiveFleet } from '../../cluster/assumptions/fleet.ts'
 import { redact } from '../../cluster/secrets/redact.ts'
 import type { Config, InstallerDetails, Release } from '../../config.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { splitSecrets } from '../../text/values/split-secrets.ts'
 import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import type { InstallerOperations } from './shared/operations.ts'
@@ -18,10 +19,12 @@ import { terraformTool } from './terraform/index.ts'
 import type { InstallerSupport } from './tool.ts'
 import { cliTool } from './vcluster/index.ts'
 
-// The registry of the tools that can install vCluster. An `Installer` describes how one release is installed:
-// its tool, and the object that owns it, such as a HelmRelease.
+// The registry of the installers of vCluster, such as Helm and Flux. `InstallerSupport` describes an
+// installer in general. `InstallerDetails` describes how one release is installed: `tool` is the ID of its
+// installer, and `name` and `namespace` are those of the object that defines the release, such as a
+// HelmRelease.
 
-/** All tools. After a change of this list or of a tool's names, run `npm run generate:tools`. */
+/** After a change of this list or of an installer's `names`, run `npm run generate:tools`. */
 export const tools: Readonly<Record<InstallerId, InstallerSupport>> = {
   helm: helmTool,
   vcluster: cliTool,
@@ -34,7 +37,10 @@ export const tools: Readonly<Record<InstallerId, InstallerSupport>> = {
   docker: dockerTool,
 }
 
-/** Returns how the release of an installer is changed, paused and removed. */
+/**
+ * Returns the commands that change, pause and remove a release. They may differ if vCluster is wrapped in the
+ * user's own chart or kustomization.
+ */
 export function getInstallerOperations(
   installer: Pick<InstallerDetails, 'tool' | 'wrapper' | 'isRendered'>,
 ): InstallerOperations {
@@ -42,9 +48,10 @@ export function getInstallerOperations(
   return operations.findWrapperOperations?.(installer) ?? operations
 }
 
-/** Checks whether a tool undoes manual changes, as Flux and Argo CD do. */
-export const isGitOps = ({ tool }: Pick<InstallerDetails, 'tool'>): boolean =>
-  tools[tool].operations.pauseAndResume !== null
+/** Checks whether an installer undoes manual changes, as Flux and Argo CD do. */
+export function isGitOps({ tool }: Pick<InstallerDetails, 'tool'>): boolean {
+  return tools[tool].operations.pauseAndResume !== null
+}
 
 /**
  * Returns the namespace in which Helm records a release; null if it has no record, because the chart is only
@@ -54,29 +61,50 @@ export function findHelmRecordNamespace(
   installer: InstallerDetails,
   release: Pick<Release, 'namespace'>,
 ): string | null {
-  const { names, operations } = tools[installer.tool]
-  if (names.onlyRenders || installer.isRendered) return null
-  const objectWithRecord = operations.storesHelmRecordInObjectNamespace ? installer : release
-  return installer.storageNamespace ?? objectWithRecord.namespace
+  const { names: traits, operations } = tools[installer.tool]
+  // Argo CD only renders the chart for every release. With other installers, Kustomize may render this one.
+  const isOnlyRendered = traits.onlyRenders || installer.isRendered
+  if (isOnlyRendered) return null
+  const defaultNamespace = operations.storesHelmRecordInObjectNamespace
+    ? installer.namespace
+    : release.namespace
+  return installer.storageNamespace ?? defaultNamespace
 }
 
 /**
- * Returns the installer of a config, with the object names and file names of our own download. For example, a
- * member of an Argo CD fleet is the Application `vcluster-NAME`, which an ApplicationSet owns.
+ * Returns the installer of a config, with the object names and file names that the wizard generates. For
+ * example, a virtual cluster in an Argo CD fleet is the Application `vcluster-NAME`, which an ApplicationSet
+ * owns.
  */
 export const getInstallerOfDownload = memoizePerObject((config: Config): InstallerDetails => {
   const isNewRelease = !config.cluster.previous
-  // For a new release, we write all files ourselves, so we know every input of the tool.
-  const installer = { ...resolveInstaller(config), ...(isNewRelease && { areInputsKnown: true }) }
+  const baseInstaller = resolveInstaller(config)
+  // For a new release, the wizard writes all files, so no unknown file or option can change the values.
+  const installer: InstallerDetails = isNewRelease
+    ? { ...baseInstaller, areInputsKnown: true }
+    : { ...baseInstaller }
+  const { fleetSupport, keepsSecretsInMainFile } = tools[installer.tool]
+  const secrets = findSecretValues(config)
+
   const fleet = getActiveFleet(config.cluster)
-  const { fleetSupport: support, keepsSecretsInMainFile } = tools[installer.tool]
-  const secretPaths = redact(config.overrides, config.notSecret).redactedSecrets.map(({ path }) => path)
-  const secrets = secretPaths.length > 0 ? splitSecrets(config.overrides, secretPaths).secret : null
-  if (fleet)
-    return {
-      ...installer,
-      ...support?.getClusterInstallerFields({ name: config.release.name, kind: fleet.kind, secrets }),
-    }
-  const isPrivate = secrets !== null && keepsSecretsInMainFile && isNewRelease
-  return isPrivate ? { ...installer, fileName: `${privateFolder}/${toYamlFileName(installer)}` } : installer
+  if (fleet) {
+    const fleetFields = fleetSupport?.getClusterInstallerFields({
+      name: config.release.name,
+      kind: fleet.kind,
+      secrets,
+    })
+    return { ...installer, ...fleetFields }
+  }
+  const hasSecretsInGeneratedFile = isNewRelease && secrets !== null && keepsSecretsInMainFile
+  if (!hasSecretsInGeneratedFile) return installer
+  return { ...installer, fileName: `${privateFolder}/${toYamlFileName(installer)}` }
 })
+
+/** Returns the overrides that must stay out of Git, or null if there are none. */
+function findSecretValues({ overrides, notSecret: settingsMarkedNotSecret }: Config): JsonObject | null {
+  // Redaction lists each secret that it would hide. Only that list is needed here.
+  const { redactedSecrets } = redact(overrides, settingsMarkedNotSecret)
+  if (redactedSecrets.length === 0) return null
+  const secretPaths = redactedSecrets.map(({ path }) => path)
+  return splitSecrets(overrides, secretPaths).secret
+}

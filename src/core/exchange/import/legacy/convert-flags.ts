@@ -5,28 +5,38 @@ import type { ConversionDraft } from './draft.ts'
 import { flagRows, type FlagRow } from './flag-rows.ts'
 import { legacyConversions } from './row.ts'
 
-// Before 0.20, many features were set with command-line flags in `syncer.extraArgs`. This file converts those
-// flags to settings. The table `flagRows` has a row for each flag that says which settings replace it.
+// Before chart 0.20, many features were set with command-line flags in `syncer.extraArgs`. This file converts
+// those flags to settings. The table `flagRows` has a row for each flag that says which settings replace it.
 
 interface Flag {
   readonly name: string
+  /** The value is empty for a flag without one, such as `--set-owner`. */
   readonly value: string
 }
 
 const flagsPath: Path = ['syncer', 'extraArgs']
 
-/** Limits the work. No real command line has this many. */
+/** Limits the work. No real command line has this many arguments. */
 const maxArguments = 500
+
+/** Matches `--name` and `--name=value`. */
+const flagPattern = /^--(?<name>[^=]+)(?:=(?<value>.*))?$/s
+const wholeNumberPattern = /^\d{1,9}$/
+
+const secretNameFlag = 'out-kube-config-secret'
+const secretNamespaceFlag = 'out-kube-config-secret-namespace'
+const additionalSecretsKey = 'exportKubeConfig.additionalSecrets'
 
 /** Converts the flags in the old values, and writes the settings and notes to the draft. */
 export function convertSyncerFlags(legacyValues: JsonObject, draft: ConversionDraft): void {
   const args = asList(getAtPath(legacyValues, flagsPath)).slice(0, maxArguments)
   const flags = parseFlags(args, draft)
   for (const flag of flags) {
-    // The flags for the kubeconfig Secret become one setting together.
-    if (!flag.name.startsWith('out-kube-config-secret')) convertFlag(flag, draft)
+    // This also matches `secretNamespaceFlag`. The two flags become one setting, after the loop.
+    const isKubeconfigSecretFlag = flag.name.startsWith(secretNameFlag)
+    if (!isKubeconfigSecretFlag) convertFlag(flag, draft)
   }
-  convertKubeconfigSecret(flags, draft)
+  convertKubeconfigSecretFlags(flags, draft)
 }
 
 /** Reads `--a=b`, `--a b` and `--a`, like the old command line. Any other argument gets a note. */
@@ -34,11 +44,12 @@ function parseFlags(args: readonly Json[], draft: ConversionDraft): readonly Fla
   const flags: Flag[] = []
   const words = args.map((arg) => (typeof arg === 'string' ? arg : JSON.stringify(arg)))
   for (let index = 0; index < words.length; index++) {
-    const { name, value } = /^--(?<name>[^=]+)(?:=(?<value>.*))?$/s.exec(words[index] ?? '')?.groups ?? {}
+    const { name, value } = flagPattern.exec(words[index] ?? '')?.groups ?? {}
     const nextWord = words[index + 1]
+    const isValueInNextWord = value === undefined && nextWord !== undefined && !nextWord.startsWith('--')
     if (name === undefined) {
       draft.noteDropped([...flagsPath, String(index)], t`This is not a flag.`)
-    } else if (value === undefined && nextWord !== undefined && !nextWord.startsWith('--')) {
+    } else if (isValueInNextWord) {
       flags.push({ name, value: nextWord })
       index++
     } else {
@@ -50,58 +61,85 @@ function parseFlags(args: readonly Json[], draft: ConversionDraft): readonly Fla
 
 function convertFlag({ name, value }: Flag, draft: ConversionDraft): void {
   const oldPath = [...flagsPath, `--${name}`]
-  const row = flagRows.find(({ flag, distros }) => flag === name && (distros?.includes(draft.distro) ?? true))
-  if (!row) return draft.noteDropped(oldPath, t`This flag is not known.`)
-  if (row.dropReason !== undefined) return draft.noteDropped(oldPath, row.dropReason())
+  const row = findFlagRow(name, draft.distro)
+  if (!row) {
+    draft.noteDropped(oldPath, t`This flag is not known.`)
+    return
+  }
+  if (row.dropReason) {
+    draft.noteDropped(oldPath, row.dropReason())
+    return
+  }
   const newValue = parseFlagValue(row, value, draft)
-  if (newValue === undefined) return draft.noteDropped(oldPath, t`Its value cannot be converted.`)
-  // A flag can become several settings, and each of them has had several keys over time.
-  const newKeys = (row.to ?? []).map((alternativeKeys) => draft.chooseKey(alternativeKeys))
-  const newPaths = newKeys.map((key) => draft.write(key, newValue, { append: row.kind === 'list' }))
-  if (row.alsoEnables !== undefined) draft.write(row.alsoEnables, true)
-  if (row.alsoDisables !== undefined) draft.write(row.alsoDisables, false)
-  // One note is enough.
-  const [firstPath] = newPaths
-  if (firstPath) draft.noteMoved(oldPath, firstPath)
+  if (newValue === undefined) {
+    draft.noteDropped(oldPath, t`Its value cannot be converted.`)
+    return
+  }
+  const newPath = draft.toNewPath(draft.chooseKeyForChart(row.to ?? []))
+  draft.writeValue(newPath, newValue, { shouldAppend: row.kind === 'list' })
+  writeAccompanyingSettings(row, newValue, draft)
+  draft.noteMoved(oldPath, newPath)
 }
 
-/**
- * Returns undefined for a value that cannot be converted. The kinds `on` and `no` accept only true, which
- * enables or disables the setting.
- */
-function parseFlagValue({ kind, to = [] }: FlagRow, value: string, draft: ConversionDraft): Json | undefined {
+function findFlagRow(flagName: string, distro: string): FlagRow | undefined {
+  return flagRows.find(({ flag, distros }) => flag === flagName && (!distros || distros.includes(distro)))
+}
+
+function writeAccompanyingSettings(row: FlagRow, newValue: Json, draft: ConversionDraft): void {
+  for (const key of row.alsoSets ?? []) draft.writeValue(draft.toNewPath(key), newValue)
+  if (row.alsoEnables !== undefined) draft.writeValue(draft.toNewPath(row.alsoEnables), true)
+  if (row.alsoDisables !== undefined) draft.writeValue(draft.toNewPath(row.alsoDisables), false)
+}
+
+/** Returns the value for the new setting, or undefined if the flag's value cannot be converted. */
+function parseFlagValue(
+  { kind, to: newKeys = [] }: FlagRow,
+  value: string,
+  draft: ConversionDraft,
+): Json | undefined {
   const isTrue = value === '' || value === 'true'
-  if (kind === 'switch' && value === 'false') return false
-  if (kind === 'switch') return isTrue ? true : undefined
-  if (kind === 'on') return isTrue ? true : undefined
-  if (kind === 'no') return isTrue ? false : undefined
+  if (kind === 'boolean' && value === 'false') return false
+  if (kind === 'boolean' || kind === 'enables-if-true') return isTrue ? true : undefined
+  if (kind === 'disables-if-true') return isTrue ? false : undefined
   if (value === '') return undefined
   if (kind === 'list') return value.split(',')
-  if (kind === 'labels') return legacyConversions.parseLabels(value)
-  if (kind === 'number') return /^\d{1,9}$/.test(value) ? Number(value) : undefined
+  if (kind === 'key-value-pairs') return legacyConversions.parseLabels(value)
+  if (kind === 'number') return wholeNumberPattern.test(value) ? Number(value) : undefined
   if (kind === 'image') {
     // Newer charts split an image into registry, repository and tag.
-    const imageKey = to[0]?.[0]
+    const [imageKey] = newKeys
     if (draft.chartHasSetting(`${imageKey}.repository`)) return legacyConversions.splitImage(value)
   }
   return value
 }
 
 /**
- * Converts the flags for the kubeconfig Secret. That Secret had the context and server of the main one, which
- * now only the list of additional Secrets (since 0.24) supports.
+ * Converts the flags that exported the kubeconfig to a second Secret. That Secret used the same context name
+ * and server as the main kubeconfig, so both are copied into its entry of `additionalSecrets`. Charts before
+ * 0.24 only have `exportKubeConfig.secret`, which takes just a name and a namespace.
  */
-function convertKubeconfigSecret(flags: readonly Flag[], draft: ConversionDraft): void {
-  const getLastValue = (name: string): string => flags.findLast((flag) => flag.name === name)?.value ?? ''
-  const name = getLastValue('out-kube-config-secret')
-  const namespace = getLastValue('out-kube-config-secret-namespace')
-  if (!name && !namespace) return
-  const secret = { ...(name && { name }), ...(namespace && { namespace }) }
-  const context = getLastValue('kube-config-context-name')
-  const server = getLastValue('out-kube-config-server')
-  const additionalSecrets = [{ ...(context && { context }), ...(server && { server }), ...secret }]
-  const path = draft.chartHasSetting('exportKubeConfig.additionalSecrets')
-    ? draft.write('exportKubeConfig.additionalSecrets', additionalSecrets)
-    : draft.write('exportKubeConfig.secret', secret)
-  draft.noteMoved([...flagsPath, '--out-kube-config-secret'], path)
+function convertKubeconfigSecretFlags(flags: readonly Flag[], draft: ConversionDraft): void {
+  const secret = collectFlagValues(flags, { name: secretNameFlag, namespace: secretNamespaceFlag })
+  if (Object.keys(secret).length === 0) return
+  const connection = collectFlagValues(flags, {
+    context: 'kube-config-context-name',
+    server: 'out-kube-config-server',
+  })
+  const hasSecretList = draft.chartHasSetting(additionalSecretsKey)
+  const newPath = draft.toNewPath(hasSecretList ? additionalSecretsKey : 'exportKubeConfig.secret')
+  draft.writeValue(newPath, hasSecretList ? [{ ...connection, ...secret }] : secret)
+  draft.noteMoved([...flagsPath, `--${secretNameFlag}`], newPath)
+}
+
+/** Fills each field with the last value of its flag. A field whose flag is missing or empty is left out. */
+function collectFlagValues(
+  flags: readonly Flag[],
+  flagNamesByField: Readonly<Record<string, string>>,
+): JsonObject {
+  const valuesByField: Record<string, string> = {}
+  for (const [field, flagName] of Object.entries(flagNamesByField)) {
+    const value = flags.findLast((flag) => flag.name === flagName)?.value
+    if (value) valuesByField[field] = value
+  }
+  return valuesByField
 }

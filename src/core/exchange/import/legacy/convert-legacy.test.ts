@@ -35,8 +35,9 @@ describe('the tables', () => {
       ...legacyRows.flatMap(({ to = [] }) =>
         to.map((place) => (typeof place === 'string' ? place : place[0])),
       ),
-      ...flagRows.flatMap(({ to = [], alsoEnables, alsoDisables }) => [
-        ...to.flat(),
+      ...flagRows.flatMap(({ to = [], alsoSets = [], alsoEnables, alsoDisables }) => [
+        ...to,
+        ...alsoSets,
         alsoEnables,
         alsoDisables,
       ]),

@@ -4,7 +4,7 @@ import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../../text/json.ts'
 import { getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { findSettingLifetimes } from '../minors.ts'
-import { type LegacyDistro, createCautionNote } from '../result.ts'
+import { type LegacyDistro } from '../result.ts'
 import { convertSyncerFlags } from './convert-flags.ts'
 import { convertLegacyRow, noteQuotedFalse } from './convert-row.ts'
 import { type ConversionDraft, type LegacyNote, startConversionDraft } from './draft.ts'
@@ -15,37 +15,45 @@ import { legacyRows } from './rows.ts'
 import { hasNoLegacyEffect, toLegacySwitch } from './value-types.ts'
 
 // Converts the values of charts before 0.20, which had another format. Most keys are converted by the table
-// `legacyRows`, in which each row maps an old key to its current path. Every step writes new values and notes
-// for the user to a shared draft.
+// `legacyKeyMappings`, in which each row maps an old key to its current path. Every step writes new values
+// and notes for the user to a shared draft.
 
 export interface ConvertedValues {
   readonly values: JsonObject
   readonly notes: readonly LegacyNote[]
 }
 
+const switchKeysWithoutRow = [
+  'embeddedEtcd.enabled',
+  'proxy.metricsServer.nodes.enabled',
+  'proxy.metricsServer.pods.enabled',
+]
+
+/** Matches the end of `ingress.enabled` or `openshift.enable`. */
+const switchKeyPattern = /\.enabled?$/
+
 /**
- * Converts values of charts before 0.20 to the current format, for a chart minor version. Settings that the
- * target no longer has go to their last known path. Settings without any equivalent, and keys of neither
+ * Converts a values file of a chart before 0.20 to the format of the target chart. Settings that the target
+ * chart no longer has go to their last known path. Settings without any equivalent, and keys of neither
  * format, are reported in notes. Source: config/legacyconfig in loft-sh/vcluster, v0.20 to v0.31, and the
  * values of charts/* at v0.19.10.
- * @param lifetimes lists the chart versions that have each setting
  */
 export function convertLegacyValues(
   writtenValues: JsonObject,
   distro: LegacyDistro,
-  target: Catalog,
-  lifetimes: KnownSettingsTree,
+  targetCatalog: Catalog,
+  knownSettings: KnownSettingsTree,
 ): ConvertedValues {
-  const draft = startConversionDraft(distro === 'eks' ? 'k8s' : distro, target, lifetimes)
+  const draft = startConversionDraft(distro === 'eks' ? 'k8s' : distro, targetCatalog, knownSettings)
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
-  draft.write('controlPlane.distro.{distro}.enabled', true)
+  draft.writeValue(['controlPlane', 'distro', draft.distro, 'enabled'], true)
   keepPodManagementPolicy(draft)
   const rows = legacyRows.filter(({ distros }) => !distros || distros.includes(distro))
   convertMappedKeys(legacyValues, rows, draft)
-  const usedSeparateEtcd =
+  const hadDeployedEtcd =
     draft.distro === 'k8s' && getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true
-  if (usedSeparateEtcd) draft.write('controlPlane.backingStore.etcd.deploy.enabled', true)
-  keepOrDropUnmappedKeys(legacyValues, rows, draft, lifetimes)
+  if (hadDeployedEtcd) draft.writeValue(['controlPlane', 'backingStore', 'etcd', 'deploy', 'enabled'], true)
+  keepOrDropUnmappedKeys(legacyValues, rows, draft, knownSettings)
   return { values: draft.getValues(), notes: draft.notes }
 }
 
@@ -55,25 +63,21 @@ export function convertLegacyValues(
  */
 export function convertLegacySettings(
   legacyValues: JsonObject,
-  target: Catalog,
-  lifetimes: KnownSettingsTree,
+  targetCatalog: Catalog,
+  knownSettings: KnownSettingsTree,
 ): ConvertedValues | null {
-  const draft = startConversionDraft('k8s', target, lifetimes)
+  const draft = startConversionDraft('k8s', targetCatalog, knownSettings)
   const rowsForAllDistros = legacyRows.filter(({ distros }) => !distros)
-  convertMappedKeys(normalizeSwitches(legacyValues, draft), rowsForAllDistros, draft)
-  keepOrDropUnmappedKeys(legacyValues, rowsForAllDistros, draft, lifetimes)
+  const normalizedValues = normalizeSwitches(legacyValues, draft)
+  convertMappedKeys(normalizedValues, rowsForAllDistros, draft)
+  keepOrDropUnmappedKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
   const { notes } = draft
   const values = draft.getValues()
-  const isComplete = notes.length > 0 && notes.every(({ kind }) => kind === 'converted')
+  // Each moved setting leaves a note of the kind `converted`, so without notes nothing was moved.
+  const hasOnlyMovedSettings = notes.length > 0 && notes.every(({ kind }) => kind === 'converted')
   const dependsOnDistro = getAtPath(values, ['controlPlane', 'distro']) !== undefined
-  return isComplete && !dependsOnDistro ? { values, notes } : null
+  return hasOnlyMovedSettings && !dependsOnDistro ? { values, notes } : null
 }
-
-const switchesWithoutRow = [
-  'embeddedEtcd.enabled',
-  'proxy.metricsServer.nodes.enabled',
-  'proxy.metricsServer.pods.enabled',
-]
 
 /**
  * Turns the values of all switches, which are the keys `enabled` and `enable`, into booleans. This comes
@@ -83,22 +87,25 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
   const keysInRows = legacyRows.flatMap(({ from, condition }) =>
     condition ? [from, condition.path] : [from],
   )
-  const switchKeys = [...keysInRows.filter((key) => /\.enabled?$/.test(key)), ...switchesWithoutRow]
+  const switchKeys = [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchKeysWithoutRow]
   let normalizedValues = legacyValues
   for (const key of switchKeys) {
     const path = key.split('.')
     const value = getAtPath(normalizedValues, path)
     if (value === undefined) continue
-    if (value === 'false') draft.notes.push(noteQuotedFalse(path))
+    if (value === 'false') noteQuotedFalse(path, draft)
     normalizedValues = setAtPath(normalizedValues, path, toLegacySwitch(value))
   }
   return normalizedValues
 }
 
 function keepPodManagementPolicy(draft: ConversionDraft): void {
-  const path = draft.write('controlPlane.statefulSet.scheduling.podManagementPolicy', 'OrderedReady')
-  const message = t`Added to match the old chart: Kubernetes does not allow this to change on an existing StatefulSet.`
-  draft.notes.push(createCautionNote(message, path))
+  const path = ['controlPlane', 'statefulSet', 'scheduling', 'podManagementPolicy']
+  draft.writeValue(path, 'OrderedReady')
+  draft.noteCaution(
+    t`Added to match the old chart: Kubernetes does not allow this to change on an existing StatefulSet.`,
+    path,
+  )
 }
 
 function convertMappedKeys(
@@ -121,9 +128,9 @@ function convertMetricsProxy(legacyValues: JsonObject, draft: ConversionDraft): 
   const hasNodeMetrics = getAtPath(legacyValues, [...oldPath, 'nodes', 'enabled']) === true
   const hasPodMetrics = getAtPath(legacyValues, [...oldPath, 'pods', 'enabled']) === true
   if (!hasNodeMetrics && !hasPodMetrics) return
-  draft.write([...newPath, 'nodes'], hasNodeMetrics)
-  draft.write([...newPath, 'pods'], hasPodMetrics)
-  draft.write([...newPath, 'enabled'], true)
+  draft.writeValue([...newPath, 'nodes'], hasNodeMetrics)
+  draft.writeValue([...newPath, 'pods'], hasPodMetrics)
+  draft.writeValue([...newPath, 'enabled'], true)
   draft.noteMoved(oldPath, newPath)
 }
 
@@ -132,7 +139,7 @@ function keepOrDropUnmappedKeys(
   legacyValues: JsonObject,
   rows: readonly LegacyRow[],
   draft: ConversionDraft,
-  lifetimes: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
 ): void {
   const mappedKeys = new Set([...rows.map(({ from }) => from), ...otherLegacyPaths])
   const visitSection = (section: JsonObject, sectionPath: Path): void => {
@@ -143,9 +150,9 @@ function keepOrDropUnmappedKeys(
       if (isMapped || hasNoLegacyEffect(value)) continue
       if (isLegacyKey(path) && isObject(value)) {
         visitSection(value, path)
-      } else if (findSettingLifetimes(lifetimes, path)) {
-        draft.write(path, value)
-        draft.notes.push(createCautionNote(t`This already has the current format and is unchanged.`, path))
+      } else if (findSettingLifetimes(knownSettings, path)) {
+        draft.writeValue(path, value)
+        draft.noteCaution(t`This already has the current format and is unchanged.`, path)
       } else {
         draft.noteDropped(path, explainUnmappedKey(path))
       }
@@ -154,7 +161,7 @@ function keepOrDropUnmappedKeys(
   visitSection(legacyValues, [])
 }
 
-const explainUnmappedKey = (path: Path): string =>
-  isLegacyKey(path)
-    ? t`The chart of this distribution did not have this setting.`
-    : t`Charts before 0.20 did not have this setting either.`
+function explainUnmappedKey(path: Path): string {
+  if (isLegacyKey(path)) return t`The chart of this distribution did not have this setting.`
+  return t`Charts before 0.20 did not have this setting either.`
+}

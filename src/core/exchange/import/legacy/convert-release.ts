@@ -1,6 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { chartMinorsNewestStableFirst, loadCatalog } from '../../../chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import { minimiseOverrides } from '../../../text/values/coalesce.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import type { CurrentValues, ImportChartHints } from '../current-values.ts'
@@ -14,46 +15,44 @@ import { detectDistro } from './legacy-format.ts'
 /** Converts values for a chart before 0.20 to overrides of a current one. */
 export async function convertLegacyRelease(
   release: FoundRelease,
-  { requestedMinor, minorInText, distro: requestedDistro, tree }: ImportChartHints,
+  hints: ImportChartHints,
 ): Promise<CurrentValues | ImportFailure> {
-  const possibleDistros = requestedDistro
-    ? [requestedDistro]
-    : detectDistro(release.values, release.chart.name)
+  const possibleDistros = hints.distro ? [hints.distro] : detectDistro(release.values, release.chart.name)
   const [distro] = possibleDistros
-  if (distro === undefined || possibleDistros.length > 1) return reportAmbiguousDistro(possibleDistros)
-  const target = requestedMinor ?? minorInText ?? findNewestMinorWithDistro(distro, tree)
-  const catalog = await loadCatalog(target)
-  if (!catalog) return createImportFailure('unrecognised', t`Chart ${target} does not exist.`)
-  const { values, notes } = convertLegacyValues(release.values, distro, catalog, tree)
+  if (distro === undefined || possibleDistros.length > 1) return createAmbiguousDistroFailure(possibleDistros)
+  const targetMinor =
+    hints.requestedMinor ?? hints.minorInText ?? findNewestMinorWithDistro(distro, hints.tree)
+  const catalog = await loadCatalog(targetMinor)
+  if (!catalog) return createImportFailure('unrecognised', t`Chart ${targetMinor} does not exist.`)
+  const { values, notes } = convertLegacyValues(release.values, distro, catalog, hints.tree)
   const overrides = minimiseOverrides(catalog.defaults, values)
-  // A note about a moved setting (`to` is its new path) is dropped if the value is the default there.
-  const isRelevant = ({ to }: LegacyNote): boolean =>
-    to === undefined || getAtPath(overrides, to) !== undefined
-  const relevantNotes = notes.filter(isRelevant).map(({ kind, path, message }) => ({ kind, path, message }))
+  const relevantNotes = notes.filter((note) => isNoteRelevant(note, overrides))
   return {
     ok: true,
     values: overrides,
-    targetMinor: target,
+    targetMinor,
     convertedFromDistro: distro,
-    notes: relevantNotes,
+    notes: relevantNotes.map(({ kind, path, message }) => ({ kind, path, message })),
   }
 }
 
-/**
- * Finds the newest chart version that supports a distribution. eks counts as k8s, from which it differs only
- * in its images.
- */
-function findNewestMinorWithDistro(distro: LegacyDistro, tree: KnownSettingsTree): string {
-  const key = distro === 'eks' ? 'k8s' : distro
-  const lifetimes = findSettingLifetimes(tree, ['controlPlane', 'distro', key])
-  return (
-    chartMinorsNewestStableFirst.find((minor) => existsInMinor(lifetimes, minor)) ??
-    chartMinorsNewestStableFirst[0] ??
-    ''
-  )
+/** A note about a moved setting is irrelevant if the value equals the chart default at its new path. */
+function isNoteRelevant({ to: newPath }: LegacyNote, overrides: JsonObject): boolean {
+  return newPath === undefined || getAtPath(overrides, newPath) !== undefined
 }
 
-function reportAmbiguousDistro(options: readonly LegacyDistro[]): ImportFailure {
-  const message = t`These values are for a chart before 0.20, but do not show which one: ${options.join(', ')}.`
-  return { ok: false, reason: 'ambiguous', options, message, line: 1, column: 1 }
+/**
+ * Finds the newest chart minor that supports a distribution, or else the newest of all. eks counts as k8s,
+ * from which it differs only in its images.
+ */
+function findNewestMinorWithDistro(distro: LegacyDistro, knownSettings: KnownSettingsTree): string {
+  const distroKey = distro === 'eks' ? 'k8s' : distro
+  const distroSetting = findSettingLifetimes(knownSettings, ['controlPlane', 'distro', distroKey])
+  const [newestMinor = ''] = chartMinorsNewestStableFirst
+  return chartMinorsNewestStableFirst.find((minor) => existsInMinor(distroSetting, minor)) ?? newestMinor
+}
+
+function createAmbiguousDistroFailure(possibleDistros: readonly LegacyDistro[]): ImportFailure {
+  const message = t`These values are for a chart before 0.20, but do not show which one: ${possibleDistros.join(', ')}.`
+  return { ok: false, reason: 'ambiguous', options: possibleDistros, message, line: 1, column: 1 }
 }

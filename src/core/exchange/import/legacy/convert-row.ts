@@ -1,14 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
-import type { JsonObject, Path } from '../../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath } from '../../../text/values/tree.ts'
-import { createCautionNote } from '../result.ts'
-import type { ConversionDraft, LegacyNote } from './draft.ts'
+import type { ConversionDraft } from './draft.ts'
 import { getDottedNewKey, type LegacyRow, type NewKey } from './row.ts'
 import { hasNoLegacyEffect } from './value-types.ts'
 
-// Applies one row of the conversion tables to values of a chart before 0.20. A row names an old key (`from`)
-// and its possible targets in newer charts (`to`). A target is a dotted key, or a pair of a key and a
-// function that converts the value for it.
+// Applies one row of the conversion table to the values of a chart before 0.20. A row names an old key
+// (`from`) and the keys that replace it in newer charts (`to`).
 
 /** Writes the converted value of a row's old key to the draft, or notes why it is dropped. */
 export function convertLegacyRow(row: LegacyRow, legacyValues: JsonObject, draft: ConversionDraft): void {
@@ -16,36 +14,67 @@ export function convertLegacyRow(row: LegacyRow, legacyValues: JsonObject, draft
   const oldValue = getAtPath(legacyValues, oldPath)
   if (oldValue === undefined || hasNoLegacyEffect(oldValue) || isSameJson(oldValue, row.oldDefault)) return
 
-  // The old chart ignored some keys unless another key had a certain value.
   const { condition } = row
-  if (condition && !isSameJson(getAtPath(legacyValues, condition.path.split('.')), condition.requiredValue))
-    return draft.noteDropped(condition.reportedPath?.split('.') ?? oldPath, condition.dropReason())
+  if (condition && !isConditionMet(condition, legacyValues)) {
+    draft.noteDropped(condition.reportedPath?.split('.') ?? oldPath, condition.dropReason())
+    return
+  }
+  const newKey = chooseNewKey(row, draft)
+  if (newKey === null) noteDroppedRow(row, draft)
+  else moveValue(row, oldValue, newKey, draft)
+}
 
-  const target = chooseTarget(row, draft)
-  if (target === null) return draft.noteDropped(oldPath, explainDroppedValue(row))
-  const newKey = getDottedNewKey(target)
-  const convert = typeof target === 'string' ? row.convert : target[1]
+export function noteQuotedFalse(path: Path, draft: ConversionDraft): void {
+  draft.noteCaution(t`The old chart read "false" in quotes as true, so this stays on.`, path)
+}
+
+/** The old chart ignored some keys unless another key had a certain value. */
+function isConditionMet(condition: NonNullable<LegacyRow['condition']>, legacyValues: JsonObject): boolean {
+  const actualValue = getAtPath(legacyValues, condition.path.split('.'))
+  return isSameJson(actualValue, condition.requiredValue)
+}
+
+/**
+ * Chooses the key that gets the value, or returns null if the value must be dropped. If the new chart has
+ * none of the row's keys, a row with a `dropReason` drops the value, and any other row uses the key from the
+ * nearest chart version.
+ */
+function chooseNewKey(row: LegacyRow, draft: ConversionDraft): NewKey | null {
+  const newKeys = row.to ?? []
+  const dottedKeys = newKeys.map(getDottedNewKey)
+  const shouldDrop = row.dropReason !== undefined && !dottedKeys.some((key) => draft.chartHasSetting(key))
+  if (shouldDrop) return null
+  const chosenKey = draft.chooseKeyForChart(dottedKeys)
+  return newKeys.find((newKey) => getDottedNewKey(newKey) === chosenKey) ?? null
+}
+
+function moveValue(row: LegacyRow, oldValue: Json, newKey: NewKey, draft: ConversionDraft): void {
+  const convert = findConversion(row, newKey)
   const convertedValue = convert ? convert(oldValue) : oldValue
-  // A conversion returns undefined if the old value had no effect, and null if it cannot be used.
-  if (convertedValue === undefined) return
-  const newValue = draft.coerceValue(newKey, convertedValue)
-  if (newValue === null) return draft.noteDropped(oldPath, explainDroppedValue(row))
+  const hadNoEffect = convertedValue === undefined
+  if (hadNoEffect) return
 
-  if (convertedValue === 'false' && newValue === true) draft.notes.push(noteQuotedFalse(oldPath))
-  const newPath = draft.write(newKey, newValue, { append: row.appendsToList })
+  const newPath = draft.toNewPath(getDottedNewKey(newKey))
+  const newValue = draft.coerceValue(newPath, convertedValue)
+  // Either the conversion or the coercion may have rejected the value.
+  const isUnusable = newValue === null
+  if (isUnusable) {
+    noteDroppedRow(row, draft)
+    return
+  }
+  const oldPath = row.from.split('.')
+  if (convertedValue === 'false' && newValue === true) noteQuotedFalse(oldPath, draft)
+  draft.writeValue(newPath, newValue, { shouldAppend: row.appendsToList })
   draft.noteMoved(oldPath, newPath, row.hint?.())
 }
 
-/** Returns null if the row has no targets, or says to drop its value when the new chart has none of them. */
-function chooseTarget(row: LegacyRow, draft: ConversionDraft): NewKey | null {
-  const targets = row.to ?? []
-  const keys = targets.map(getDottedNewKey)
-  if (row.dropReason !== undefined && !keys.some((key) => draft.chartHasSetting(key))) return null
-  return targets[keys.indexOf(draft.chooseKey(keys))] ?? null
+/** A new key may come as a pair with its own conversion, which replaces the conversion of the row. */
+function findConversion(row: LegacyRow, newKey: NewKey): LegacyRow['convert'] {
+  if (typeof newKey === 'string') return row.convert
+  const [, conversionOfKey] = newKey
+  return conversionOfKey
 }
 
-const explainDroppedValue = (row: LegacyRow): string =>
-  row.dropReason?.() ?? t`This value cannot be converted.`
-
-export const noteQuotedFalse = (path: Path): LegacyNote =>
-  createCautionNote(t`The old chart read "false" in quotes as true, so this stays on.`, path)
+function noteDroppedRow(row: LegacyRow, draft: ConversionDraft): void {
+  draft.noteDropped(row.from.split('.'), row.dropReason?.() ?? t`This value cannot be converted.`)
+}

@@ -6,104 +6,126 @@ import { isObject, type Json, type JsonArray, type JsonObject, type Path } from 
 import { coalesceValues } from '../../../text/values/coalesce.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { existsInMinor, findSettingLifetimes } from '../minors.ts'
-import type { ImportNote, LegacyDistro } from '../result.ts'
+import { createCautionNote, type ImportNote, type LegacyDistro } from '../result.ts'
 import { coerceToChartTypes } from './value-types.ts'
 
 // Collects the result while values of a chart before 0.20 are converted for a newer chart: the new values,
 // and notes for the user. A "key" is a dotted path in the new format, in which `{distro}` stands for the
 // distribution, as in `controlPlane.distro.{distro}.enabled`.
 
-/** A note about a converted value, with its new path. */
+/** A note for the user. Only a note about a moved setting has `to`, which is its new path. */
 export type LegacyNote = ImportNote & { readonly to?: Path }
 
 export interface ConversionDraft {
   /** The distribution's name in the new format. */
   readonly distro: Exclude<LegacyDistro, 'eks'>
-  readonly notes: LegacyNote[]
+  readonly notes: readonly LegacyNote[]
   getValues(): JsonObject
+  /** Fills in `{distro}`, and splits the key at its dots. */
+  toNewPath(key: string): Path
   /** Checks whether the new chart has a setting and accepts it. */
   chartHasSetting(key: string): boolean
   /**
-   * Chooses among the keys that a setting had over time, newest first. Returns the first that the new chart
-   * has, or else the one from the nearest version.
+   * Chooses among the keys that a setting had over time. Returns the first that the new chart has, or else
+   * the one from the nearest chart version.
    */
-  chooseKey(keys: readonly string[]): string
+  chooseKeyForChart(keysNewestFirst: readonly string[]): string
   /** Converts a value to the type that the new chart expects. Returns null if that is impossible. */
-  coerceValue(key: string, value: Json): Json
-  /** Writes a value and returns its path. Maps are merged and, with `append`, lists are concatenated. */
-  write(key: string | Path, value: Json, options?: { readonly append?: boolean | undefined }): Path
+  coerceValue(path: Path, value: Json): Json
+  /** A map is merged into an existing map. With `shouldAppend`, a list is added to an existing list. */
+  writeValue(path: Path, value: Json, options?: WriteOptions): void
   noteMoved(oldPath: Path, newPath: Path, hint?: string): void
   noteDropped(oldPath: Path, reason: string): void
+  noteCaution(message: string, path?: Path): void
 }
 
-/** Limits the notes to a readable number. The conversion tables alone have about 200 rows. */
-const maxNotes = 500
+interface WriteOptions {
+  readonly shouldAppend?: boolean | undefined
+}
 
 /**
- * Creates an empty draft.
- * @param catalog describes the new chart
- * @param lifetimes lists the chart versions that have each setting
+ * Once there are this many notes, further dropped values get none, so that the list stays readable. The
+ * conversion table alone has about 200 rows.
  */
+const noteLimitForDroppedValues = 500
+
+/** Creates an empty draft for the new chart that `catalog` describes. */
 export function startConversionDraft(
   distro: ConversionDraft['distro'],
   catalog: Catalog,
-  lifetimes: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
 ): ConversionDraft {
   let values: JsonObject = {}
   const notes: LegacyNote[] = []
-  const toPath = (key: string): Path => key.replace('{distro}', distro).split('.')
-  const findLifetime = (key: string): KnownSettingsTree | undefined =>
-    findSettingLifetimes(lifetimes, toPath(key))
+  const toNewPath = (key: string): Path => key.replace('{distro}', distro).split('.')
+  const findSettingNode = (key: string): KnownSettingsTree | undefined =>
+    findSettingLifetimes(knownSettings, toNewPath(key))
   const chartHasSetting = (key: string): boolean =>
-    existsInMinor(findLifetime(key), catalog.minor) && !catalog.rejected.includes(key)
+    existsInMinor(findSettingNode(key), catalog.minor) && !catalog.rejected.includes(key)
   const isNewerThanChart = (key: string): boolean => {
-    const firstMinor = findLifetime(key)?.data?.first ?? '0.0'
-    return compareMinors(firstMinor, catalog.minor) > 0
+    const firstMinorWithKey = findSettingNode(key)?.data?.first ?? '0.0'
+    return compareMinors(firstMinorWithKey, catalog.minor) > 0
   }
   return {
     distro,
     notes,
     getValues: () => values,
+    toNewPath,
     chartHasSetting,
-    chooseKey(keys) {
-      const nearestKey = keys.every(isNewerThanChart) ? keys.at(-1) : keys[0]
-      return keys.find(chartHasSetting) ?? nearestKey ?? ''
+    chooseKeyForChart(keysNewestFirst) {
+      const [newestKey = ''] = keysNewestFirst
+      const oldestKey = keysNewestFirst.at(-1) ?? ''
+      const isChartOlderThanAllKeys = keysNewestFirst.every(isNewerThanChart)
+      return keysNewestFirst.find(chartHasSetting) ?? (isChartOlderThanAllKeys ? oldestKey : newestKey)
     },
-    coerceValue: (key, value) => coerceToChartTypes(value, toPath(key), catalog),
-    write(key, value, { append = false } = {}) {
-      const path = typeof key === 'string' ? toPath(key) : key
-      values = setAtPath(values, path, combineValues(getAtPath(values, path), value, append))
-      return path
+    coerceValue: (path, value) => coerceToChartTypes(value, path, catalog),
+    writeValue(path, value, options = {}) {
+      const combinedValue = combineValues(getAtPath(values, path), value, options)
+      values = setAtPath(values, path, combinedValue)
     },
-    noteMoved(oldPath, newPath, hint) {
-      // Some settings have the same path in both formats.
-      if (isSameJson(oldPath, newPath)) return
-      const message = t`Now ${newPath.join('.')}.`
-      notes.push({
-        kind: 'converted',
-        path: oldPath,
-        message: hint ? `${message} ${hint}` : message,
-        to: newPath,
-      })
-    },
-    noteDropped(oldPath, reason) {
-      if (notes.length >= maxNotes) return
-      const isReported = notes.some((note) => note.kind === 'not-converted' && isSameJson(note.path, oldPath))
-      if (!isReported) notes.push({ kind: 'not-converted', path: oldPath, message: reason })
+    noteMoved: (oldPath, newPath, hint) => addMovedNote(notes, oldPath, newPath, hint),
+    noteDropped: (oldPath, reason) => addDroppedNote(notes, oldPath, reason),
+    noteCaution(message, path) {
+      notes.push(createCautionNote(message, path))
     },
   }
 }
 
-function combineValues(existingValue: Json | undefined, value: Json, append: boolean): Json {
-  if (isObject(existingValue) && isObject(value)) return coalesceValues(existingValue, value)
-  if (!append || !Array.isArray(existingValue) || !Array.isArray(value)) return value
-  // Two old containers became one, which cannot have the same mount twice.
-  const existingItems = new Set((existingValue as JsonArray).filter(isObject).map(serializeItem))
-  const newItems = (value as JsonArray).filter(
-    (item) => !isObject(item) || !existingItems.has(serializeItem(item)),
-  )
-  return [...(existingValue as JsonArray), ...newItems]
+function addMovedNote(notes: LegacyNote[], oldPath: Path, newPath: Path, hint?: string): void {
+  // Some settings have the same path in both formats.
+  if (isSameJson(oldPath, newPath)) return
+  const message = t`Now ${newPath.join('.')}.`
+  notes.push({
+    kind: 'converted',
+    path: oldPath,
+    message: hint ? `${message} ${hint}` : message,
+    to: newPath,
+  })
 }
 
-const serializeItem = (item: JsonObject): string =>
-  JSON.stringify(Object.entries(item).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+function addDroppedNote(notes: LegacyNote[], oldPath: Path, reason: string): void {
+  if (notes.length >= noteLimitForDroppedValues) return
+  const isAlreadyNoted = notes.some((note) => note.kind === 'not-converted' && isSameJson(note.path, oldPath))
+  if (!isAlreadyNoted) notes.push({ kind: 'not-converted', path: oldPath, message: reason })
+}
+
+function combineValues(existingValue: Json | undefined, value: Json, { shouldAppend }: WriteOptions): Json {
+  if (isObject(existingValue) && isObject(value)) return coalesceValues(existingValue, value)
+  const areBothLists = Array.isArray(existingValue) && Array.isArray(value)
+  return shouldAppend && areBothLists ? appendNewItems(existingValue, value) : value
+}
+
+/**
+ * Appends items to a list, except for maps that the list already has. For example, the volume mounts of two
+ * old containers go into one list, which must not have the same mount twice.
+ */
+function appendNewItems(existingItems: JsonArray, items: JsonArray): JsonArray {
+  const existingMaps = new Set(existingItems.filter(isObject).map(serializeWithSortedKeys))
+  const isDuplicate = (item: Json): boolean =>
+    isObject(item) && existingMaps.has(serializeWithSortedKeys(item))
+  return [...existingItems, ...items.filter((item) => !isDuplicate(item))]
+}
+
+function serializeWithSortedKeys(map: JsonObject): string {
+  return JSON.stringify(Object.entries(map).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+}

@@ -3,19 +3,32 @@ import { t } from '../../../../i18n/index.ts'
 // Before 0.20, many features were set with command-line flags in `syncer.extraArgs`. This table maps each
 // flag to the settings that replace it.
 
-/**
- * How a flag of the old syncer is read. `switch`: true, false, or no value for true. `on`: false has no
- * effect. `no`: true disables the setting.
- */
-type FlagKind = 'switch' | 'on' | 'no' | 'text' | 'list' | 'labels' | 'number' | 'image'
+/** How the value of a flag is read. A flag without a value counts as true. */
+type FlagKind =
+  | 'boolean'
+  // True turns the setting on. False cannot be converted.
+  | 'enables-if-true'
+  // True turns the setting off. False cannot be converted.
+  | 'disables-if-true'
+  | 'text'
+  // `a,b` becomes a list.
+  | 'list'
+  // `a=b,c=d` becomes a map.
+  | 'key-value-pairs'
+  | 'number'
+  // An image is split into registry, repository and tag if the new chart has these fields.
+  | 'image'
 
 export interface FlagRow {
+  /** The name of the flag, without `--`. */
   readonly flag: string
   /** The distributions to which the row applies; all if it is missing. */
   readonly distros?: readonly string[]
   readonly kind?: FlagKind
-  /** The settings that get the flag's value. Each is a list of alternative paths, newest first. */
-  readonly to?: readonly (readonly string[])[]
+  /** The keys that the replacing setting has had, newest first. The first that the new chart has is used. */
+  readonly to?: readonly string[]
+  /** Further settings that get the same value. */
+  readonly alsoSets?: readonly string[]
   /** A setting that is also set to true. */
   readonly alsoEnables?: string
   /** A setting that is also set to false. */
@@ -24,116 +37,136 @@ export interface FlagRow {
   readonly dropReason?: () => string
 }
 
-const kubeConfig = 'experimental.virtualClusterKubeConfig'
-const nodes = 'sync.fromHost.nodes'
-const kubelets = 'networking.advanced.proxyKubelets'
-const pods = 'sync.toHost.pods'
-const lease = 'controlPlane.statefulSet.highAvailability'
-const account = 'controlPlane.advanced.workloadServiceAccount'
-const metrics = 'integrations.metricsServer'
-const scheduler = 'controlPlane.advanced.virtualScheduler.enabled'
-const explainSetByChart = (): string => t`The chart sets this flag itself.`
-const explainRemoved = (): string => t`This flag no longer exists.`
+const kubeConfigPath = 'experimental.virtualClusterKubeConfig'
+const nodeSyncPath = 'sync.fromHost.nodes'
+const proxyKubeletsPath = 'networking.advanced.proxyKubelets'
+const podSyncPath = 'sync.toHost.pods'
+const highAvailabilityPath = 'controlPlane.statefulSet.highAvailability'
+const workloadAccountPath = 'controlPlane.advanced.workloadServiceAccount'
+const metricsServerPath = 'integrations.metricsServer'
+const virtualSchedulerKey = 'controlPlane.advanced.virtualScheduler.enabled'
 
-const buildDroppedRows = (reason: () => string, flags: string): readonly FlagRow[] =>
-  flags.split(' ').map((flag) => ({ flag, dropReason: reason }))
+const flagsSetByChart = [
+  'integrated-coredns',
+  'use-coredns-plugin',
+  'noop-syncer',
+  'sync-k8s-service',
+  'etcd-embedded',
+  'migrate-from',
+  'etcd-replicas',
+  'enforce-validating-hook',
+  'enforce-mutating-hook',
+  'leader-elect',
+  'plugins',
+  'map-virtual-service',
+  'map-host-service',
+  'pro-license-secret',
+]
+const removedFlags = ['disable-plugins', 'plugin-listen-address']
 
 /**
  * How each flag in `syncer.extraArgs` is converted. Source: config/legacyconfig in loft-sh/vcluster, v0.20 to
  * v0.31.
  */
 export const flagRows: readonly FlagRow[] = [
-  { flag: 'request-header-ca-cert', kind: 'text', to: [[`${kubeConfig}.requestHeaderCACert`]] },
-  { flag: 'client-ca-cert', kind: 'text', to: [[`${kubeConfig}.clientCACert`]] },
-  { flag: 'server-ca-cert', kind: 'text', to: [[`${kubeConfig}.serverCACert`]] },
-  { flag: 'server-ca-key', kind: 'text', to: [[`${kubeConfig}.serverCAKey`]] },
-  { flag: 'kube-config', kind: 'text', to: [[`${kubeConfig}.kubeConfig`]] },
-  { flag: 'tls-san', kind: 'list', to: [['controlPlane.proxy.extraSANs']] },
-  { flag: 'bind-address', kind: 'text', to: [['controlPlane.proxy.bindAddress']] },
-  { flag: 'target-namespace', kind: 'text', to: [['experimental.syncSettings.targetNamespace']] },
-  { flag: 'remote-namespace', kind: 'text', to: [['experimental.isolatedControlPlane.namespace']] },
-  { flag: 'remote-service-name', kind: 'text', to: [['experimental.isolatedControlPlane.service']] },
+  { flag: 'request-header-ca-cert', kind: 'text', to: [`${kubeConfigPath}.requestHeaderCACert`] },
+  { flag: 'client-ca-cert', kind: 'text', to: [`${kubeConfigPath}.clientCACert`] },
+  { flag: 'server-ca-cert', kind: 'text', to: [`${kubeConfigPath}.serverCACert`] },
+  { flag: 'server-ca-key', kind: 'text', to: [`${kubeConfigPath}.serverCAKey`] },
+  { flag: 'kube-config', kind: 'text', to: [`${kubeConfigPath}.kubeConfig`] },
+  { flag: 'tls-san', kind: 'list', to: ['controlPlane.proxy.extraSANs'] },
+  { flag: 'bind-address', kind: 'text', to: ['controlPlane.proxy.bindAddress'] },
+  { flag: 'target-namespace', kind: 'text', to: ['experimental.syncSettings.targetNamespace'] },
+  { flag: 'remote-namespace', kind: 'text', to: ['experimental.isolatedControlPlane.namespace'] },
+  { flag: 'remote-service-name', kind: 'text', to: ['experimental.isolatedControlPlane.service'] },
   {
     flag: 'remote-kube-config',
     kind: 'text',
-    to: [['experimental.isolatedControlPlane.kubeConfig']],
+    to: ['experimental.isolatedControlPlane.kubeConfig'],
     alsoEnables: 'experimental.isolatedControlPlane.enabled',
   },
-  { flag: 'set-owner', kind: 'switch', to: [['experimental.syncSettings.setOwner']] },
-  { flag: 'sync-labels', kind: 'list', to: [['experimental.syncSettings.syncLabels']] },
-  { flag: 'sync-all-nodes', kind: 'switch', to: [[`${nodes}.selector.all`]] },
+  { flag: 'set-owner', kind: 'boolean', to: ['experimental.syncSettings.setOwner'] },
+  { flag: 'sync-labels', kind: 'list', to: ['experimental.syncSettings.syncLabels'] },
+  { flag: 'sync-all-nodes', kind: 'boolean', to: [`${nodeSyncPath}.selector.all`] },
   {
     flag: 'node-selector',
-    kind: 'labels',
-    to: [[`${nodes}.selector.labels`]],
-    alsoEnables: `${nodes}.enabled`,
+    kind: 'key-value-pairs',
+    to: [`${nodeSyncPath}.selector.labels`],
+    alsoEnables: `${nodeSyncPath}.enabled`,
   },
-  { flag: 'node-clear-image-status', kind: 'switch', to: [[`${nodes}.clearImageStatus`]] },
-  { flag: 'sync-node-changes', kind: 'on', to: [[`${nodes}.syncBackChanges`]] },
+  { flag: 'node-clear-image-status', kind: 'boolean', to: [`${nodeSyncPath}.clearImageStatus`] },
+  { flag: 'sync-node-changes', kind: 'enables-if-true', to: [`${nodeSyncPath}.syncBackChanges`] },
   {
     flag: 'enable-scheduler',
     distros: ['k8s'],
-    kind: 'switch',
-    to: [['controlPlane.distro.k8s.scheduler.enabled', scheduler]],
+    kind: 'boolean',
+    to: ['controlPlane.distro.k8s.scheduler.enabled', virtualSchedulerKey],
   },
-  { flag: 'enable-scheduler', distros: ['k3s', 'k0s'], kind: 'switch', to: [[scheduler]] },
-  { flag: 'fake-kubelet-ips', kind: 'switch', to: [[`${kubelets}.byIP`]] },
-  { flag: 'disable-fake-kubelets', kind: 'no', to: [[`${kubelets}.byHostname`], [`${kubelets}.byIP`]] },
-  { flag: 'translate-image', kind: 'labels', to: [[`${pods}.translateImage`]] },
-  { flag: 'enforce-toleration', kind: 'list', to: [[`${pods}.enforceTolerations`]] },
-  { flag: 'override-hosts', kind: 'switch', to: [[`${pods}.rewriteHosts.enabled`]] },
+  { flag: 'enable-scheduler', distros: ['k3s', 'k0s'], kind: 'boolean', to: [virtualSchedulerKey] },
+  { flag: 'fake-kubelet-ips', kind: 'boolean', to: [`${proxyKubeletsPath}.byIP`] },
+  {
+    flag: 'disable-fake-kubelets',
+    kind: 'disables-if-true',
+    to: [`${proxyKubeletsPath}.byHostname`],
+    alsoSets: [`${proxyKubeletsPath}.byIP`],
+  },
+  { flag: 'translate-image', kind: 'key-value-pairs', to: [`${podSyncPath}.translateImage`] },
+  { flag: 'enforce-toleration', kind: 'list', to: [`${podSyncPath}.enforceTolerations`] },
+  { flag: 'override-hosts', kind: 'boolean', to: [`${podSyncPath}.rewriteHosts.enabled`] },
   {
     flag: 'override-hosts-container-image',
     kind: 'image',
-    to: [[`${pods}.rewriteHosts.initContainer.image`]],
+    to: [`${podSyncPath}.rewriteHosts.initContainer.image`],
   },
-  { flag: 'service-account-token-secrets', kind: 'on', to: [[`${pods}.useSecretsForSATokens`]] },
-  { flag: 'service-account', kind: 'text', to: [[`${account}.name`]], alsoDisables: `${account}.enabled` },
-  { flag: 'cluster-domain', kind: 'text', to: [['networking.advanced.clusterDomain']] },
-  { flag: 'lease-duration', kind: 'number', to: [[`${lease}.leaseDuration`]] },
-  { flag: 'renew-deadline', kind: 'number', to: [[`${lease}.renewDeadline`]] },
-  { flag: 'retry-period', kind: 'number', to: [[`${lease}.retryPeriod`]] },
+  {
+    flag: 'service-account-token-secrets',
+    kind: 'enables-if-true',
+    to: [`${podSyncPath}.useSecretsForSATokens`],
+  },
+  {
+    flag: 'service-account',
+    kind: 'text',
+    to: [`${workloadAccountPath}.name`],
+    alsoDisables: `${workloadAccountPath}.enabled`,
+  },
+  { flag: 'cluster-domain', kind: 'text', to: ['networking.advanced.clusterDomain'] },
+  { flag: 'lease-duration', kind: 'number', to: [`${highAvailabilityPath}.leaseDuration`] },
+  { flag: 'renew-deadline', kind: 'number', to: [`${highAvailabilityPath}.renewDeadline`] },
+  { flag: 'retry-period', kind: 'number', to: [`${highAvailabilityPath}.retryPeriod`] },
   {
     flag: 'host-metrics-bind-address',
     kind: 'text',
-    to: [['experimental.syncSettings.hostMetricsBindAddress']],
+    to: ['experimental.syncSettings.hostMetricsBindAddress'],
   },
   {
     flag: 'virtual-metrics-bind-address',
     kind: 'text',
-    to: [['experimental.syncSettings.virtualMetricsBindAddress']],
+    to: ['experimental.syncSettings.virtualMetricsBindAddress'],
   },
-  { flag: 'mount-physical-host-paths', kind: 'on', to: [['controlPlane.hostPathMapper.enabled']] },
-  { flag: 'rewrite-host-paths', kind: 'on', to: [['controlPlane.hostPathMapper.enabled']] },
+  { flag: 'mount-physical-host-paths', kind: 'enables-if-true', to: ['controlPlane.hostPathMapper.enabled'] },
+  { flag: 'rewrite-host-paths', kind: 'enables-if-true', to: ['controlPlane.hostPathMapper.enabled'] },
   {
     flag: 'multi-namespace-mode',
-    kind: 'on',
-    to: [['sync.toHost.namespaces.enabled', 'experimental.multiNamespaceMode.enabled']],
+    kind: 'enables-if-true',
+    to: ['sync.toHost.namespaces.enabled', 'experimental.multiNamespaceMode.enabled'],
   },
   {
     flag: 'namespace-labels',
-    kind: 'labels',
-    to: [['sync.toHost.namespaces.extraLabels', 'experimental.multiNamespaceMode.namespaceLabels']],
+    kind: 'key-value-pairs',
+    to: ['sync.toHost.namespaces.extraLabels', 'experimental.multiNamespaceMode.namespaceLabels'],
   },
-  { flag: 'sync-all-configmaps', kind: 'on', to: [['sync.toHost.configMaps.all']] },
-  { flag: 'sync-all-secrets', kind: 'on', to: [['sync.toHost.secrets.all']] },
+  { flag: 'sync-all-configmaps', kind: 'enables-if-true', to: ['sync.toHost.configMaps.all'] },
+  { flag: 'sync-all-secrets', kind: 'enables-if-true', to: ['sync.toHost.secrets.all'] },
   {
     flag: 'proxy-metrics-server',
-    kind: 'on',
-    to: [[`${metrics}.enabled`], [`${metrics}.nodes`], [`${metrics}.pods`]],
+    kind: 'enables-if-true',
+    to: [`${metricsServerPath}.enabled`],
+    alsoSets: [`${metricsServerPath}.nodes`, `${metricsServerPath}.pods`],
   },
-  { flag: 'kube-config-context-name', kind: 'text', to: [['exportKubeConfig.context']] },
-  { flag: 'out-kube-config-server', kind: 'text', to: [['exportKubeConfig.server']] },
-  ...buildDroppedRows(
-    explainSetByChart,
-    'integrated-coredns use-coredns-plugin noop-syncer sync-k8s-service etcd-embedded migrate-from',
-  ),
-  ...buildDroppedRows(
-    explainSetByChart,
-    'etcd-replicas enforce-validating-hook enforce-mutating-hook leader-elect plugins',
-  ),
-  ...buildDroppedRows(explainSetByChart, 'map-virtual-service map-host-service pro-license-secret'),
-  ...buildDroppedRows(explainRemoved, 'disable-plugins plugin-listen-address'),
+  { flag: 'kube-config-context-name', kind: 'text', to: ['exportKubeConfig.context'] },
+  { flag: 'out-kube-config-server', kind: 'text', to: ['exportKubeConfig.server'] },
+  ...flagsSetByChart.map((flag) => ({ flag, dropReason: () => t`The chart sets this flag itself.` })),
+  ...removedFlags.map((flag) => ({ flag, dropReason: () => t`This flag no longer exists.` })),
   { flag: 'sync', dropReason: () => t`Each resource type has its own switch under sync.` },
   { flag: 'service-name', dropReason: () => t`The Service is named after the virtual cluster.` },
   { flag: 'name', dropReason: () => t`The name of the release is used.` },

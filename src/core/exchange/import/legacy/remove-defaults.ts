@@ -1,7 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
 import { isSameJson } from '../../../text/values/tree.ts'
-import { createCautionNote } from '../result.ts'
 import legacyDefaults from './defaults.json' with { type: 'json' }
 import type { ConversionDraft } from './draft.ts'
 import { hasNoLegacyEffect } from './value-types.ts'
@@ -9,76 +8,110 @@ import { hasNoLegacyEffect } from './value-types.ts'
 // Removes values that only repeat a default of a chart before 0.20, so that they are not converted into
 // overrides for the new chart.
 
-/** A tree of old settings. Each leaf lists the defaults that the setting had in any version. */
-type Defaults = { readonly [key: string]: Defaults | readonly Json[] }
+/** A tree of old settings. Each leaf lists all defaults that the setting had in any chart version. */
+type DefaultsTree = { readonly [key: string]: DefaultsTree | readonly Json[] }
+
+interface RemovalResult {
+  readonly remainingValues: JsonObject
+  readonly removedPaths: readonly Path[]
+}
+
+// The old defaults of the following settings only fit their own chart version, so no current chart can use
+// them. The images of Kubernetes are not listed, because a user may repeat one to pin the Kubernetes version.
+const versionSpecificPaths: readonly string[] = ['syncer.image']
+const versionSpecificKeysAtAnyDepth: readonly string[] = ['command', 'baseArgs', 'volumeMounts']
 
 /**
- * Settings that every old chart shipped with version-specific values, which no current chart can use. Images
- * of Kubernetes are not among them: they pin its version.
+ * A file that repeats at least this many defaults probably began as a copy of the old chart's values.yaml.
  */
-const obsoleteSettings: readonly string[] = ['syncer.image', 'command', 'baseArgs', 'volumeMounts']
-/** A file that repeats at least this many defaults is taken for a copy of the old chart's values file. */
-const minDefaultsInCopy = 25
-
-const isObsoleteSetting = (path: Path): boolean =>
-  obsoleteSettings.includes(path.at(-1) ?? '') || obsoleteSettings.includes(path.join('.'))
+const minDefaultsInCopiedFile = 25
 
 /**
- * Removes all old defaults from a copy of the old chart's values file, because nobody chose them. In any
- * other file they are pinned on purpose, so only the obsolete ones are removed. Source: the values of
+ * Returns the values without the old defaults that the user did not choose, and adds notes about them to the
+ * draft. If the user copied the old chart's whole values.yaml, all defaults are removed. In any other file, a
+ * repeated default is deliberate, so only the version-specific ones are removed. Source: the values of
  * charts/* at v0.10 to v0.19.
  */
 export function removeLegacyDefaults(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
-  const withoutAnyDefaults = stripDefaults(legacyValues, legacyDefaults, () => true)
-  const isCopy = withoutAnyDefaults.removedPaths.length >= minDefaultsInCopy
-  const { values, removedPaths } = isCopy
-    ? withoutAnyDefaults
-    : stripDefaults(legacyValues, legacyDefaults, isObsoleteSetting)
-  for (const path of removedPaths) if (path.at(-1) === 'image') draft.noteDropped(path, explainDroppedImage())
-  const message = t`${removedPaths.length} values only repeat defaults of the old chart and were removed.`
-  if (removedPaths.length > 1) draft.notes.push(createCautionNote(message))
-  return values
+  const fullRemoval = removeMatchingDefaults(legacyValues, legacyDefaults, () => true)
+  const isCopyOfChartValues = fullRemoval.removedPaths.length >= minDefaultsInCopiedFile
+  const { remainingValues, removedPaths } = isCopyOfChartValues
+    ? fullRemoval
+    : removeMatchingDefaults(legacyValues, legacyDefaults, isVersionSpecific)
+  noteRemovedDefaults(removedPaths, draft)
+  return remainingValues
+}
+
+function isVersionSpecific(path: Path): boolean {
+  const lastKey = path.at(-1) ?? ''
+  if (versionSpecificKeysAtAnyDepth.includes(lastKey)) return true
+  return versionSpecificPaths.includes(path.join('.'))
+}
+
+/** Adds a note for each removed image, and a summary if several defaults were removed. */
+function noteRemovedDefaults(removedPaths: readonly Path[], draft: ConversionDraft): void {
+  const imagePaths = removedPaths.filter((path) => path.at(-1) === 'image')
+  for (const path of imagePaths) {
+    draft.noteDropped(
+      path,
+      t`This image is a default of the old chart. The new chart has its own image, with a newer Kubernetes version.`,
+    )
+  }
+  if (removedPaths.length > 1) {
+    draft.noteCaution(
+      t`${removedPaths.length} values only repeat defaults of the old chart and were removed.`,
+    )
+  }
 }
 
 /**
- * Removes each value that equals an old default, if `mayRemove` allows it. Also drops nested empty values.
+ * Removes each value that equals an old default, if `canRemove` allows it. Below the top level, empty values
+ * are removed too, but they are not listed in `removedPaths`.
  */
-function stripDefaults(
+function removeMatchingDefaults(
   values: JsonObject,
-  defaults: Defaults,
-  mayRemove: (path: Path) => boolean,
+  defaults: DefaultsTree,
+  canRemove: (path: Path) => boolean,
   parentPath: Path = [],
-): { readonly values: JsonObject; readonly removedPaths: readonly Path[] } {
+): RemovalResult {
   // A feature that the user turned on keeps all of its values.
-  const isEnabledByUser = values['enabled'] === true && isSameJson(defaults['enabled'], [false])
-  if (isEnabledByUser) return { values, removedPaths: [] }
+  if (isEnabledByUser(values, defaults)) return { remainingValues: values, removedPaths: [] }
   const remainingValues: Record<string, Json> = {}
   const removedPaths: Path[] = []
+  const isNested = parentPath.length > 0
   for (const [key, value] of Object.entries(values)) {
-    if (parentPath.length > 0 && !hasContent(value)) continue
+    if (isNested && isDeeplyEmpty(value)) continue
     const path = [...parentPath, key]
-    const keyDefaults = Object.hasOwn(defaults, key) ? defaults[key] : undefined
-    if (isAmongDefaults(value, keyDefaults) && mayRemove(path)) {
+    const defaultsOfKey = Object.hasOwn(defaults, key) ? defaults[key] : undefined
+    if (isAmongDefaults(value, defaultsOfKey) && canRemove(path)) {
       removedPaths.push(path)
-    } else if (isObject(value) && isSubtree(keyDefaults)) {
-      const section = stripDefaults(value, keyDefaults, mayRemove, path)
+    } else if (isObject(value) && isSubtree(defaultsOfKey)) {
+      const section = removeMatchingDefaults(value, defaultsOfKey, canRemove, path)
       removedPaths.push(...section.removedPaths)
-      if (!hasNoLegacyEffect(section.values)) setOwnProperty(remainingValues, key, section.values)
+      if (!hasNoLegacyEffect(section.remainingValues))
+        setOwnProperty(remainingValues, key, section.remainingValues)
     } else {
       setOwnProperty(remainingValues, key, value)
     }
   }
-  return { values: remainingValues, removedPaths }
+  return { remainingValues, removedPaths }
 }
 
-const isAmongDefaults = (value: Json, defaults: Defaults[string] | undefined): boolean =>
-  Array.isArray(defaults) && defaults.some((oldDefault) => isSameJson(oldDefault as Json, value))
+function isEnabledByUser(section: JsonObject, defaults: DefaultsTree): boolean {
+  if (section['enabled'] !== true) return false
+  const defaultsInAllVersions = defaults['enabled']
+  return isSameJson(defaultsInAllVersions, [false])
+}
 
-const hasContent = (value: Json): boolean =>
-  isObject(value) ? Object.values(value).some(hasContent) : !hasNoLegacyEffect(value)
+function isAmongDefaults(value: Json, defaults: DefaultsTree[string] | undefined): boolean {
+  return Array.isArray(defaults) && defaults.some((oldDefault) => isSameJson(oldDefault as Json, value))
+}
 
-const isSubtree = (defaults: Defaults[string] | undefined): defaults is Defaults =>
-  defaults !== undefined && !Array.isArray(defaults)
+/** Checks whether a value is empty, or is a map with only empty values, such as `{ a: { b: '' } }`. */
+function isDeeplyEmpty(value: Json): boolean {
+  return isObject(value) ? Object.values(value).every(isDeeplyEmpty) : hasNoLegacyEffect(value)
+}
 
-const explainDroppedImage = (): string =>
-  t`This image is a default of the old chart. The new chart has its own image, with a newer Kubernetes version.`
+function isSubtree(defaults: DefaultsTree[string] | undefined): defaults is DefaultsTree {
+  return defaults !== undefined && !Array.isArray(defaults)
+}

@@ -5,19 +5,22 @@ import { parseYaml } from '../../../text/values/yaml.ts'
 import { createValuesRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
+/** A shorter text is not decoded, because an ordinary word can look like base64. */
+const minBase64Length = 64
+
 /**
  * Reads a text that is only base64: the value of `data["config.yaml"]`, copied from vCluster's config Secret.
  * Returns null for other texts.
  */
 export const base64ConfigReader: ImportReader = ({ wholeText }) => {
-  const compact = wholeText.replaceAll(/\s/g, '')
-  // A short word can look like base64.
-  if (compact.length < 64) return null
-  const decoded = decodeBase64(compact)
-  const parsed = decoded === null ? null : parseYaml(decoded)
-  if (decoded === null || !parsed?.ok || !isObject(parsed.value)) return null
+  const base64Text = wholeText.replaceAll(/\s/g, '')
+  if (base64Text.length < minBase64Length) return null
+  const yamlText = decodeBase64(base64Text)
+  if (yamlText === null) return null
+  const parseResult = parseYaml(yamlText)
+  if (!parseResult.ok || !isObject(parseResult.value)) return null
   return {
-    ...createValuesRelease({ text: decoded, linesBefore: 0 }, parsed.value),
+    ...createValuesRelease({ text: yamlText, linesBefore: 0 }, parseResult.value),
     kind: 'config-text',
     title: t`The config.yaml of a config Secret, in base64`,
     includesChartDefaults: true,

@@ -1,24 +1,48 @@
 import { t } from '../../../../i18n/index.ts'
 import { splitDocuments } from '../../../text/values/documents.ts'
+import type { FoundRelease } from '../found-release.ts'
 import { createImportFailure } from '../result.ts'
 import { createValuesRelease, createWholeFileRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
-// Two import readers for texts without values. A reader returns null to pass the text on to the next one.
+// Two import readers for texts without values. Each returns a release, a failure, or null to pass the text on
+// to the next reader.
 
-/** Handles an empty text, which counts as a values file only if the caller accepts that. */
+/** Matches a text whose lines are all blank, comments or `---`. */
+const onlyCommentsPattern = /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/
+
+/**
+ * If the caller accepts empty files, reads any text without a YAML document as an empty values file.
+ * Otherwise, it rejects a blank text.
+ */
 export const emptyTextReader: ImportReader = ({ wholeText, options }) => {
-  if (options.acceptsEmpty && splitDocuments(wholeText, 1).length === 0)
-    return { ...createWholeFileRelease(wholeText, {}), isValuesFile: true }
-  return wholeText.trim() === '' ? createImportFailure('unrecognised', t`The text is empty.`) : null
+  if (options.acceptsEmpty && !hasYamlDocument(wholeText)) {
+    return { ...createReleaseWithoutValues(wholeText), isValuesFile: true }
+  }
+  const isBlank = wholeText.trim() === ''
+  return isBlank ? createImportFailure('unrecognised', t`The text is empty.`) : null
 }
 
-/** Handles a text that says that there are no values: `null`, or only comments. */
+/**
+ * Reads two texts that every caller accepts as a release without values: the `null` that `helm get values`
+ * prints, and a file with only comments.
+ */
 export const noValuesReader: ImportReader = ({ text, getDocuments }) => {
   if (text.trim() === 'null') {
+    const document = { text, linesBefore: 0 }
     const title = t`No values, as printed by "helm get values"`
-    return { ...createValuesRelease({ text, linesBefore: 0 }, {}), kind: 'helm-output', title }
+    return { ...createValuesRelease(document, {}), kind: 'helm-output', title }
   }
-  const isEmpty = getDocuments().length === 0 && /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/.test(text)
-  return isEmpty ? createWholeFileRelease(text, {}) : null
+  const hasOnlyComments = getDocuments().length === 0 && onlyCommentsPattern.test(text)
+  return hasOnlyComments ? createReleaseWithoutValues(text) : null
+}
+
+function hasYamlDocument(text: string): boolean {
+  const maxDocumentCount = 1
+  return splitDocuments(text, maxDocumentCount).length > 0
+}
+
+/** The release keeps the text as its values file, so that the comments are not lost. */
+function createReleaseWithoutValues(text: string): FoundRelease {
+  return createWholeFileRelease(text, {})
 }

@@ -1,89 +1,99 @@
-import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
-import { isObject } from '../../../text/json.ts'
+import { isObject, type JsonObject } from '../../../text/json.ts'
+import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
+import { findReleasesInDocument } from '../generic-release.ts'
 import type { ParsedDocument } from '../read-documents.ts'
-import type { ImportOptions } from '../result.ts'
 import { readScript } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
 import { joinEmbeddedFiles } from '../written-files.ts'
 import { looksLikeYaml } from './parsed-yaml.ts'
 import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEndings } from './reader.ts'
-import { chooseRelease } from '../choose-release.ts'
-import { findReleasesInDocument } from '../generic-release.ts'
 
-// Import readers for texts that install the chart without being a known Kubernetes object: scripts, guides,
-// commands and the files of other tools. A reader returns null to pass the text on to the next one.
+// Import readers for instructions that install the chart without being a known Kubernetes object: scripts,
+// guides, commands and the YAML files of unknown tools. Each reader returns a release, a failure, or null to
+// pass the text on to the next reader.
 
 /**
- * Tries, in this order: an object in an embedded file, the commands of a script, and the file of another
- * tool.
+ * Reads the release that a text installs. It takes the first of these that exists:
+ * 1. an object, such as a HelmRelease, in a here-document or code block;
+ * 2. an install command in the whole text;
+ * 3. an install command within a here-document or code block;
+ * 4. a release in the YAML of an unknown tool.
  */
-export const installerReader: ImportReader = ({
-  text,
-  settingLifetimes,
-  options,
-  getParsedYaml,
-  importEmbeddedFiles,
-}) => {
-  const { parsedDocuments } = getParsedYaml()
-  const normalizedText = normalizeLineEndings(text)
-  const embeddedResult = readEmbeddedObject(normalizedText, importEmbeddedFiles)
-  // A command in one block can use the files and variables of others.
-  if (embeddedResult && !(embeddedResult.ok && embeddedResult.kind === 'command')) return embeddedResult
-  const script = readScript(normalizedText, settingLifetimes, looksLikeYaml(parsedDocuments))
-  if (!script.ok) return embeddedResult ?? script
-  if (script.releases.length > 0) return chooseRelease(script.releases, settingLifetimes, options)
-  return embeddedResult ?? readGenericToolFile(parsedDocuments, settingLifetimes, options)
+export const installerReader: ImportReader = (input) => {
+  const { parsedDocuments } = input.getParsedYaml()
+  const text = normalizeLineEndings(input.text)
+  const inlineResult = readReleaseInInlineFiles(text, input)
+  // A command may use files and variables from other code blocks, so it is better read with the whole text.
+  const inlineCommand = inlineResult?.ok && inlineResult.kind === 'command' ? inlineResult : null
+  if (inlineResult && !inlineCommand) return inlineResult
+
+  const script = readScript(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
+  if (!script.ok) return inlineCommand ?? script
+  if (script.releases.length > 0) return chooseRelease(script.releases, input.settingLifetimes, input.options)
+  return inlineCommand ?? readUnknownToolFile(parsedDocuments, input)
 }
 
 /**
- * Runs `installerReader` on a text that only resembles a values file. Another tool may use a key of the
+ * Reads the release in a text that only resembles a values file, because another tool uses a key of the
  * chart, such as `deploy` in GitLab.
  */
 export const valuesLookalikeReader: ImportReader = (input) => {
-  // `plain` is the text read as a values file, and `failure` its first YAML error.
-  const { plain, firstFailure } = input.getParsedYaml()
-  if (!plain || (firstFailure === null && hasMostlyKnownKeys(plain.values, input.settingLifetimes)))
-    return null
+  const { selectedPlainValues, firstFailure } = input.getParsedYaml()
+  if (!selectedPlainValues) return null
+  const isRealValuesFile =
+    firstFailure === null && hasMostlyKnownKeys(selectedPlainValues.values, input.settingLifetimes)
+  if (isRealValuesFile) return null
   const result = installerReader(input)
-  // The reason `several` means that releases were found, but the user must choose one.
-  return result && (result.ok || result.reason === 'several') ? result : null
+  return result && hasFoundReleases(result) ? result : null
+}
+
+/** A failure with the reason `several` has found releases too, but the user must choose one of them. */
+function hasFoundReleases(result: ReaderResult): boolean {
+  return result.ok || result.reason === 'several'
 }
 
 /**
- * Reads an object with vCluster values in the embedded files of a script or guide. Returns null if there is
- * none.
+ * Runs the import on the here-documents and code blocks of a script or guide. Returns null if they have no
+ * release. Plain values do not count, because they belong to the command that reads them.
  */
-function readEmbeddedObject(
-  text: string,
-  readEmbedded: ReaderInput['importEmbeddedFiles'],
-): ReaderResult | null {
-  const files = joinEmbeddedFiles(text)
-  const result = files === null ? null : readEmbedded(files)
-  if (!result?.ok) return result?.reason === 'several' ? result : null
-  return result.kind === 'values' ? null : result
+function readReleaseInInlineFiles(text: string, input: ReaderInput): ReaderResult | null {
+  const inlineFilesYaml = joinEmbeddedFiles(text)
+  if (inlineFilesYaml === null) return null
+  const result = input.importEmbeddedFiles(inlineFilesYaml)
+  const isPlainValues = result.ok && result.kind === 'values'
+  return hasFoundReleases(result) && !isPlainValues ? result : null
 }
 
-/** Reads a vCluster release in the file of an unknown tool. Returns null if there is none. */
-function readGenericToolFile(
-  documents: readonly ParsedDocument[],
-  tree: KnownSettingsTree,
-  options: ImportOptions,
-): ReaderResult | null {
-  const objects = documents.flatMap(({ value }) => (isObject(value) ? [value] : []))
-  const allObjects = [...objects, ...(options.objectsFromOtherFiles ?? [])]
-  const results = documents.flatMap((document) => {
-    const releases = findReleasesInDocument(document, objects)
-    // In an excerpt, the values are not next to the chart.
-    const isComplete = releases.some(
-      (result) => !result.ok || result.notes.length > 0 || Object.keys(result.values).length > 0,
-    )
-    const excerpt = isComplete ? null : findReleaseInExcerpt(document, allObjects)
-    return excerpt ? [excerpt] : releases
-  })
-  const failure = results.find((result) => !result.ok) ?? null
-  const candidates = results.filter((result) => result.ok)
-  const chosen = candidates.length > 0 ? chooseRelease(candidates, tree, options) : null
-  if (chosen && (chosen.ok || chosen.reason === 'several')) return chosen
-  return failure
+/** Returns the vCluster release in the YAML of an unknown tool, or else the first failure, or else null. */
+function readUnknownToolFile(documents: readonly ParsedDocument[], input: ReaderInput): ReaderResult | null {
+  const objectsInFile = documents.map(({ value }) => value).filter(isObject)
+  const allObjects = [...objectsInFile, ...(input.options.objectsFromOtherFiles ?? [])]
+  const results = documents.flatMap((document) =>
+    readUnknownToolDocument(document, objectsInFile, allObjects),
+  )
+  const releases = results.filter((result) => result.ok)
+  if (releases.length > 0) {
+    const selection = chooseRelease(releases, input.settingLifetimes, input.options)
+    if (hasFoundReleases(selection)) return selection
+  }
+  return results.find((result) => !result.ok) ?? null
+}
+
+function readUnknownToolDocument(
+  document: ParsedDocument,
+  objectsInFile: readonly JsonObject[],
+  allObjects: readonly JsonObject[],
+): readonly ReaderResult[] {
+  const results = findReleasesInDocument(document, objectsInFile)
+  if (!results.every(isBareChartReference)) return results
+  // No values stand next to the chart. The document may be an excerpt of a known object, such as the `spec`
+  // of a HelmRelease, which has them elsewhere.
+  const releaseInExcerpt = findReleaseInExcerpt(document, allObjects)
+  return releaseInExcerpt ? [releaseInExcerpt] : results
+}
+
+/** Checks whether a result only names the chart: it has no values, and no note or failure to report. */
+function isBareChartReference(result: ReaderResult): boolean {
+  return result.ok && result.notes.length === 0 && Object.keys(result.values).length === 0
 }

@@ -1,5 +1,5 @@
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
-import { isObject, type JsonObject, toListOfOneOrMany } from '../../../text/json.ts'
+import { isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../../text/json.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
@@ -13,73 +13,90 @@ import { chooseRelease } from '../choose-release.ts'
 // objects and plain values.
 
 /**
- * The parsed documents of a text, and the releases in them. It inherits the Kubernetes `objects`, the other
- * `maps`, all `parsed` documents and the first syntax error (`failure`).
+ * The parsed documents of a text, sorted into Kubernetes objects and other maps, and their first syntax
+ * error.
  */
-export interface ParsedYaml extends ReturnType<typeof readDocuments> {
+type DocumentContents = ReturnType<typeof readDocuments>
+
+/** The parsed documents of a text, and the releases in them. */
+export interface ParsedYaml extends DocumentContents {
   /** Whether all documents are readable and none is a Kubernetes object. */
-  readonly isFile: boolean
-  /** The releases in Kubernetes objects, and the failures of those without readable values. */
+  readonly canBeValuesFile: boolean
+  /** The releases in Kubernetes objects, and a failure for each object whose values cannot be read. */
   readonly objectReleases: readonly (FoundRelease | ImportFailure)[]
-  /** The vCluster release among these and the plain values; null if there are no candidates. */
+  /**
+   * The vCluster release among the objects and the plain values. It is a failure if none of the candidates
+   * can be selected, and null if there are no candidates.
+   */
   readonly chosen: FoundRelease | ImportFailure | null
-  /** `chosen` if it is plain values, otherwise null. */
-  readonly plain: FoundRelease | null
+  /** The selected release if it consists of plain values without an object around them; otherwise null. */
+  readonly selectedPlainValues: FoundRelease | null
 }
 
-const readCached = memoizeRecent(
-  (documents: readonly SourceDocument[], otherObjects: readonly JsonObject[]) => {
-    const result = readDocuments(documents)
-    return { ...result, objectReleases: findReleasesInObjects(result.kubernetesObjects, otherObjects) }
+const readDocumentsCached = memoizeRecent(
+  (documents: readonly SourceDocument[], objectsFromOtherFiles: readonly JsonObject[]) => {
+    const contents = readDocuments(documents)
+    return {
+      contents,
+      objectResults: findReleasesInObjects(contents.kubernetesObjects, objectsFromOtherFiles),
+    }
   },
 )
 
 export function parseYamlReleases(
   text: string,
   documents: readonly SourceDocument[],
-  tree: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ParsedYaml {
-  // `around` has the objects of other files.
-  const result = readCached(documents, options.objectsFromOtherFiles ?? [])
-  const { kubernetesObjects, plainMaps, firstFailure, objectReleases } = result
-  // Helm merges all documents of a values file, also those without a known setting.
-  const isFile = kubernetesObjects.length === 0 && firstFailure === null
-  const values = findValuesDocuments(text, { documents, maps: plainMaps, isFile }, tree)
-  const candidates = [
-    ...dropUsedTemplates(
-      objectReleases.filter((outcome) => outcome.ok),
-      options,
-    ),
-    ...(values ? [values] : []),
-  ]
-  const chosen = candidates.length > 0 ? chooseRelease(candidates, tree, options) : null
-  return { ...result, isFile, chosen, plain: chosen === values ? values : null }
+  const { contents, objectResults } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
+  const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
+  const plainDocuments = { documents, maps: contents.plainMaps, isFile: canBeValuesFile }
+  const plainValuesRelease = findValuesDocuments(text, plainDocuments, knownSettings)
+
+  const readableReleases = objectResults.filter((result) => result.ok)
+  const candidates = omitUsedTemplates(readableReleases, options)
+  if (plainValuesRelease) candidates.push(plainValuesRelease)
+  const selection = candidates.length > 0 ? chooseRelease(candidates, knownSettings, options) : null
+  const arePlainValuesSelected = selection === plainValuesRelease
+  return {
+    ...contents,
+    objectReleases: objectResults,
+    canBeValuesFile,
+    chosen: selection,
+    selectedPlainValues: arePlainValuesSelected ? plainValuesRelease : null,
+  }
 }
 
-/** A template of vCluster Platform is part of the instances that use it, unless the user asks for it. */
-function dropUsedTemplates(
-  releases: readonly FoundRelease[],
-  { release }: ImportOptions,
-): readonly FoundRelease[] {
-  // The title of a template is its kind and name.
-  const usedObjects = releases.flatMap((candidate) => candidate.valuesSourceObjects ?? [])
-  const titles = new Set(
-    usedObjects.map(
-      (object) =>
-        `${readNonEmptyText(object, ['kind']) ?? ''} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`,
-    ),
-  )
-  return releases.filter(({ kind, title }) => kind !== 'platform' || title === release || !titles.has(title))
+/**
+ * Leaves out each template of vCluster Platform from which another release takes its values, because it is
+ * part of that release. A template stays if the user has asked for it by its title.
+ */
+function omitUsedTemplates(releases: readonly FoundRelease[], options: ImportOptions): FoundRelease[] {
+  const requestedTitle = options.release
+  const valuesSources = releases.flatMap((release) => release.valuesSourceObjects ?? [])
+  const valuesSourceTitles = new Set(valuesSources.map(formatObjectTitle))
+  return releases.filter(({ kind, title }) => {
+    const isUsedTemplate = kind === 'platform' && valuesSourceTitles.has(title)
+    return !isUsedTemplate || title === requestedTitle
+  })
+}
+
+/** Returns the title that the release of a template has, such as `VirtualClusterTemplate small`. */
+function formatObjectTitle(object: JsonObject): string {
+  const kind = readNonEmptyText(object, ['kind']) ?? ''
+  const name = readNonEmptyText(object, ['metadata', 'name']) ?? ''
+  return `${kind} ${name}`
 }
 
 /**
  * Checks whether a text is meant as YAML. A sentence with a colon also parses as a map, so one key must have
  * no spaces.
  */
-export const looksLikeYaml = (parsed: readonly ParsedDocument[]): boolean =>
-  parsed.some(({ value }) =>
-    toListOfOneOrMany(value).some(
-      (item) => isObject(item) && Object.keys(item).some((key) => !key.includes(' ')),
-    ),
-  )
+export function looksLikeYaml(documents: readonly ParsedDocument[]): boolean {
+  return documents.some(({ value }) => toListOfOneOrMany(value).some(hasKeyWithoutSpaces))
+}
+
+function hasKeyWithoutSpaces(value: Json): boolean {
+  return isObject(value) && Object.keys(value).some((key) => !key.includes(' '))
+}

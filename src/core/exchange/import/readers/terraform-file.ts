@@ -7,7 +7,7 @@ import { chooseRelease } from '../choose-release.ts'
  * tried.
  */
 export const terraformReader: ImportReader = ({ wholeText, settingLifetimes, options }) => {
-  const terraform = readTerraform(normalizeLineEndings(wholeText), options)
-  if (!terraform.ok) return terraform
-  return terraform.releases.length > 0 ? chooseRelease(terraform.releases, settingLifetimes, options) : null
+  const result = readTerraform(normalizeLineEndings(wholeText), options)
+  if (!result.ok) return result
+  return result.releases.length > 0 ? chooseRelease(result.releases, settingLifetimes, options) : null
 }

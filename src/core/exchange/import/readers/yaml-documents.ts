@@ -1,4 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
+import type { SourceDocument } from '../../../text/values/documents.ts'
 import { limitMessages, inputLimits } from '../../../text/values/limits.ts'
 import { readValues, getYamlErrorReason } from '../../../text/values/yaml.ts'
 import type { FoundRelease } from '../found-release.ts'
@@ -9,99 +10,127 @@ import { isChartFile } from '../unrecognised.ts'
 import { mergeValuesDocuments } from '../values-file.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
 
-// Import readers for values files and Kubernetes objects. A reader returns null to pass the text on to the
-// next one. `input.yaml()` has the parsed documents: `plain` is the release if the text is a values file, and
-// `chosen` the best release of any kind. `failure` is the first syntax error, and `maps` are the documents
-// that are not Kubernetes objects.
+// Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
+// the text on to the next reader. They share the result of `getParsedYaml`, which has already selected the
+// best release in the text.
 
-/** Rejects a text with too many documents. It must precede every reader that calls `yaml`. */
+const maxUnreadableDocumentNotes = 5
+
+/** Matches a line that starts with a key of a Kubernetes object or of vCluster values, such as `kind:`. */
+const objectOrValuesKeyPattern = /^\s*(?:kind|controlPlane|sync):/m
+/** Matches a word that points to vCluster, such as `vcluster` or `toHost`. */
+const vclusterWordPattern = /v(?:irtual)?cluster|controlPlane|toHost/i
+
+/** Rejects a text with too many documents. It must run before every reader that calls `getParsedYaml`. */
 export const documentLimitReader: ImportReader = ({ getDocuments }) => {
-  const { length } = getDocuments()
-  return length > inputLimits.documents
-    ? createImportFailure('unreadable', limitMessages.documents(length))
-    : null
+  const documentCount = getDocuments().length
+  if (documentCount <= inputLimits.documents) return null
+  return createImportFailure('unreadable', limitMessages.documents(documentCount))
 }
 
 /** Reads a values file with settings of the chart. */
 export const valuesFileReader: ImportReader = (input) => {
-  const { plain, firstFailure, plainMaps, parsedDocuments } = input.getParsedYaml()
-  if (!plain) return null
+  const { selectedPlainValues: release, firstFailure, plainMaps, parsedDocuments } = input.getParsedYaml()
+  if (!release) return null
   if (firstFailure) return firstFailure
-  // Helm rejects a file with a document that is not a map.
-  const strictResult =
-    input.options.shouldReadLikeHelm && plain.isValuesFile && plainMaps.length < parsedDocuments.length
-      ? readValues(input.text)
-      : null
-  if (strictResult?.ok === false)
-    return createImportFailure(
-      'unreadable',
-      getYamlErrorReason(strictResult),
-      strictResult.line,
-      strictResult.column,
-    )
-  return describeOtherDocuments(
-    plain,
-    plainMaps.map(({ document }) => document.linesBefore),
-    input,
-  )
+  // Helm rejects a values file with a document that is not a map.
+  const hasNonMapDocument = plainMaps.length < parsedDocuments.length
+  if (input.options.shouldReadLikeHelm && release.isValuesFile && hasNonMapDocument) {
+    const helmFailure = findHelmReadFailure(input.text)
+    if (helmFailure) return helmFailure
+  }
+  const releaseDocuments = plainMaps.map(({ document }) => document)
+  return addReportOnOtherDocuments(release, releaseDocuments, input)
 }
 
-/** Kubernetes objects that install or store a release. `object-releases.ts` lists their kinds. */
+/** Reads a Kubernetes object that installs or stores a release, such as a HelmRelease or a Secret. */
 export const kubernetesObjectsReader: ImportReader = (input) => {
-  const { chosen } = input.getParsedYaml()
-  if (chosen?.ok) return describeOtherDocuments(chosen, [chosen.document.linesBefore], input)
-  return chosen?.reason === 'several' ? chosen : null
+  const selection = input.getParsedYaml().chosen
+  if (!selection) return null
+  if (selection.ok) return addReportOnOtherDocuments(selection, [selection.document], input)
+  const hasSeveralReleases = selection.reason === 'several'
+  return hasSeveralReleases ? selection : null
 }
 
-/** Reads a values file without any setting of the chart, if the caller wants the file as it is written. */
+/** Reads a values file without any setting of the chart, if the caller wants it read as Helm would. */
 export const unknownValuesReader: ImportReader = ({ text, options, getDocuments, getParsedYaml }) => {
-  const { plainMaps, isFile } = getParsedYaml()
-  if (!options.shouldReadLikeHelm || !isFile || plainMaps.some(({ object }) => isChartFile(object)))
-    return null
+  const { plainMaps, canBeValuesFile } = getParsedYaml()
+  if (!options.shouldReadLikeHelm || !canBeValuesFile) return null
+  if (plainMaps.some(({ object }) => isChartFile(object))) return null
   // One unknown key is probably a typo, but several belong to another tool, unless the user names the chart.
-  if (options.chart === undefined && Object.keys(plainMaps[0]?.object ?? {}).length !== 1) return null
-  return mergeValuesDocuments(text, { documents: getDocuments(), maps: plainMaps, isFile }, plainMaps)
+  const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
+  const isChartNamed = options.chart !== undefined
+  if (!hasSingleKey && !isChartNamed) return null
+  const plainDocuments = { documents: getDocuments(), maps: plainMaps, isFile: canBeValuesFile }
+  return mergeValuesDocuments(text, plainDocuments, plainMaps)
 }
 
-/**
- * Adds the names of unused documents to a release, and notes about unreadable ones.
- * @param releaseLines the first lines of the release's documents
- */
-function describeOtherDocuments(
-  chosen: FoundRelease,
-  releaseLines: readonly number[],
+function findHelmReadFailure(text: string): ImportFailure | null {
+  const result = readValues(text)
+  if (result.ok) return null
+  return createImportFailure('unreadable', getYamlErrorReason(result), result.line, result.column)
+}
+
+/** Returns the release with the names of the unused documents, and with notes about the unreadable ones. */
+function addReportOnOtherDocuments(
+  release: FoundRelease,
+  releaseDocuments: readonly SourceDocument[],
   input: ReaderInput,
 ): FoundRelease {
-  const documents = input.getDocuments()
-  const { kubernetesObjects, firstFailure, objectReleases } = input.getParsedYaml()
-  const isManifest = chosen.kind === 'config-secret'
-  // Other virtual clusters are read by themselves.
-  const releases = [
-    chosen,
-    ...objectReleases.filter((result) => result.ok).filter(({ chart }) => isVclusterChart(chart.name ?? '')),
-  ]
-  const usedObjects = new Set(releases.flatMap((release) => release.valuesSourceObjects ?? []))
-  const relatedParts = [
-    ...releases.slice(1),
-    ...kubernetesObjects.filter(({ object }) => usedObjects.has(object)),
-  ]
-  const usedLines = new Set([...releaseLines, ...relatedParts.map(({ document }) => document.linesBefore)])
-  // In manifests, the other documents belong to the release.
-  const unusedDocuments = isManifest ? [] : documents.filter(({ linesBefore }) => !usedLines.has(linesBefore))
-  // An unreadable document may be another virtual cluster, or have values for this one.
-  const unreadableDocument = documents.findLast(({ linesBefore }) => linesBefore < (firstFailure?.line ?? 0))
-  const isRelated =
-    /^\s*(?:kind|controlPlane|sync):/m.test(unreadableDocument?.text ?? '') &&
-    /v(?:irtual)?cluster|controlPlane|toHost/i.test(unreadableDocument?.text ?? '')
-  const notes = [isRelated ? firstFailure : null, ...objectReleases].flatMap((result) =>
-    result?.ok === false && result.reason === 'unreadable' ? [noteUnreadable(result)] : [],
-  )
+  const unreadableNotes = listUnreadableFailures(input).map(createUnreadableNote)
   return {
-    ...chosen,
-    notes: [...chosen.notes, ...notes.slice(0, 5)],
-    unusedDocuments: unusedDocuments.map(describeDocument),
+    ...release,
+    notes: [...release.notes, ...unreadableNotes.slice(0, maxUnreadableDocumentNotes)],
+    unusedDocuments: listUnusedDocuments(release, releaseDocuments, input).map(describeDocument),
   }
 }
 
-const noteUnreadable = ({ message }: ImportFailure): ImportNote =>
-  createNotIncludedNote(t`Another document cannot be read. ${message}`)
+/** Lists the documents that are neither a vCluster release nor the source of values for one. */
+function listUnusedDocuments(
+  release: FoundRelease,
+  releaseDocuments: readonly SourceDocument[],
+  input: ReaderInput,
+): readonly SourceDocument[] {
+  // The config Secret is one of the chart's rendered manifests, so the documents beside it belong to the
+  // release too.
+  if (release.kind === 'config-secret') return []
+
+  const parsedYaml = input.getParsedYaml()
+  const readableReleases = parsedYaml.objectReleases.filter((result) => result.ok)
+  // The documents of other virtual clusters count as used, because each of them is imported separately.
+  const vclusterReleases = readableReleases.filter(({ chart }) => isVclusterChart(chart.name ?? ''))
+  const valuesSources = new Set(
+    [release, ...vclusterReleases].flatMap(({ valuesSourceObjects }) => valuesSourceObjects ?? []),
+  )
+  const usedObjects = parsedYaml.kubernetesObjects.filter(({ object }) => valuesSources.has(object))
+  const usedDocuments = [
+    ...releaseDocuments,
+    ...vclusterReleases.map(({ document }) => document),
+    ...usedObjects.map(({ document }) => document),
+  ]
+  // A document is identified by the line at which it starts.
+  const usedStartLines = new Set(usedDocuments.map(({ linesBefore }) => linesBefore))
+  return input.getDocuments().filter(({ linesBefore }) => !usedStartLines.has(linesBefore))
+}
+
+/**
+ * Lists the failures of unreadable documents that may be another virtual cluster, or have values for this
+ * one.
+ */
+function listUnreadableFailures(input: ReaderInput): readonly ImportFailure[] {
+  const parsedYaml = input.getParsedYaml()
+  const failures = parsedYaml.objectReleases.filter((result) => !result.ok)
+  const syntaxFailure = parsedYaml.firstFailure
+  if (syntaxFailure && isInVclusterDocument(syntaxFailure, input.getDocuments()))
+    failures.unshift(syntaxFailure)
+  return failures.filter(({ reason }) => reason === 'unreadable')
+}
+
+function isInVclusterDocument(failure: ImportFailure, documents: readonly SourceDocument[]): boolean {
+  const documentText = documents.findLast(({ linesBefore }) => linesBefore < failure.line)?.text ?? ''
+  return objectOrValuesKeyPattern.test(documentText) && vclusterWordPattern.test(documentText)
+}
+
+function createUnreadableNote({ message }: ImportFailure): ImportNote {
+  return createNotIncludedNote(t`Another document cannot be read. ${message}`)
+}

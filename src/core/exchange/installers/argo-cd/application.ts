@@ -1,30 +1,40 @@
 import type { Config, InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { type PrintedCommand, buildShellCommand } from '../../../text/shell/command.ts'
+import { type PrintedCommand, buildShellCommand, type ShellOption } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
 import { type OwningObject, findOwningObject } from '../shared/owner.ts'
 
 // Helpers for the Argo CD Application that installs a virtual cluster.
 
+const defaultArgoNamespace = 'argocd'
+
+/** The jq expressions for the fields of a TLSRoute that the Gateway API fills with defaults. */
+const tlsRouteDefaultExpressions = [
+  '.spec.parentRefs[]? | .group, .kind',
+  '.spec.rules[]?.backendRefs[]? | .group, .kind, .weight',
+]
+
 /**
  * Builds an `argocd app` command. The CLI finds an Application outside the namespace `argocd` only with
  * `--app-namespace`.
  */
-export const buildArgoCommand = (
+export function buildArgoCommand(
   { name, namespace }: Pick<InstallerDetails, 'name' | 'namespace'>,
   verb: string,
-  ...options: readonly (readonly [string] | readonly [string, string])[]
-): PrintedCommand =>
-  buildShellCommand(
-    `argocd app ${verb}`,
-    name,
-    ...options,
-    ...(namespace === 'argocd' ? [] : [['--app-namespace', namespace] as const]),
-  )
+  ...options: readonly ShellOption[]
+): PrintedCommand {
+  const namespaceOptions: readonly ShellOption[] =
+    namespace === defaultArgoNamespace ? [] : [['--app-namespace', namespace]]
+  return buildShellCommand(`argocd app ${verb}`, name, ...options, ...namespaceOptions)
+}
 
-/** Returns the name and namespace of the Application that installs the release. */
-export const getArgoApplication = (config: Pick<Config, 'cluster' | 'release'>): OwningObject =>
-  findOwningObject(config, 'argo-cd', { name: config.release.name, namespace: 'argocd' })
+/**
+ * Returns the name and namespace of the Application that has installed the release, or that will install it.
+ */
+export function getArgoApplication(config: Pick<Config, 'cluster' | 'release'>): OwningObject {
+  const defaultApplication = { name: config.release.name, namespace: defaultArgoNamespace }
+  return findOwningObject(config, 'argo-cd', defaultApplication)
+}
 
 /**
  * Returns the `ignoreDifferences` for fields that Kubernetes fills in, which would keep an Application
@@ -33,21 +43,28 @@ export const getArgoApplication = (config: Pick<Config, 'cluster' | 'release'>):
  * @param name the release name, or an ApplicationSet template for it
  */
 export function buildIgnoreDifferences(name: string, values: JsonObject): JsonObject {
+  const ignoreDifferences: JsonObject[] = []
+  const nodePortExpressions = listPortsWithAssignedNodePort(values).map(
+    (portName) => `.spec.ports[] | select(.name == "${portName}") | .nodePort`,
+  )
+  if (nodePortExpressions.length > 0) {
+    ignoreDifferences.push({ kind: 'Service', name, jqPathExpressions: nodePortExpressions })
+  }
+  if (read.isTrue(values, ['controlPlane', 'tlsRoute', 'enabled'])) {
+    ignoreDifferences.push({
+      group: 'gateway.networking.k8s.io',
+      kind: 'TLSRoute',
+      name,
+      jqPathExpressions: [...tlsRouteDefaultExpressions],
+    })
+  }
+  return ignoreDifferences.length > 0 ? { ignoreDifferences } : {}
+}
+
+/** Lists the ports of the Service for which Kubernetes picks a node port, because the values set none. */
+function listPortsWithAssignedNodePort(values: JsonObject): readonly string[] {
   const service = read.object(values, ['controlPlane', 'service'])
   const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.string(service, ['spec', 'type']))
-  // Only the ports without a number in the values get a free port.
-  const nodePortPaths = ['https', 'kubelet']
-    .filter((port) => hasNodePorts && !read.number(service, [`${port}NodePort`]))
-    .map((port) => `.spec.ports[] | select(.name == "${port}") | .nodePort`)
-  const routePaths = [
-    '.spec.parentRefs[]? | .group, .kind',
-    '.spec.rules[]?.backendRefs[]? | .group, .kind, .weight',
-  ]
-  const ignoreDifferences = [
-    ...(nodePortPaths.length > 0 ? [{ kind: 'Service', name, jqPathExpressions: nodePortPaths }] : []),
-    ...(read.isTrue(values, ['controlPlane', 'tlsRoute', 'enabled'])
-      ? [{ group: 'gateway.networking.k8s.io', kind: 'TLSRoute', name, jqPathExpressions: routePaths }]
-      : []),
-  ]
-  return ignoreDifferences.length > 0 ? { ignoreDifferences } : {}
+  if (!hasNodePorts) return []
+  return ['https', 'kubelet'].filter((portName) => !read.number(service, [`${portName}NodePort`]))
 }

@@ -1,42 +1,27 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
-import { fleetFolder } from '../fleet/writer.ts'
+import type { InstallerDetails } from '../../../config.ts'
+import { fleetFolder, type FleetMember } from '../fleet/writer.ts'
 import { type ClusterAccess, kubeconfigTemplates } from '../shared/deploy-into.ts'
 import { createKubectlApplyInstallCommands } from '../shared/install-files.ts'
 import { privateFolder } from '../shared/private-files.ts'
 import type { InstallerSupport } from '../tool.ts'
+import { toFleetApplicationName } from './application-set.ts'
 import { getArgoApplication, buildArgoCommand } from './application.ts'
 import { buildArgoFiles } from './files.ts'
 import { argoOperations } from './operate.ts'
 import { writeArgoPullRequestFleet } from './pull-requests.ts'
-import { writeArgoFleet } from './several.ts'
+import { writeArgoFleet } from './named-fleet.ts'
 
 // Describes Argo CD as an installer: the files that we write for it, and how it installs one virtual cluster
 // or a fleet of several.
-
-/**
- * Returns a Go template for the Secret that registers a virtual cluster as a destination in Argo CD. It
- * authenticates with a token if there is one, and else with a client certificate. Source: Argo CD manual,
- * "Declarative Setup", "Clusters".
- */
-const formatClusterSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
-metadata:
-  name: ${id}
-  namespace: argocd
-  labels: {argocd.argoproj.io/secret-type: cluster}
-stringData:
-  name: ${id}
-  server: ${server}
-  config: |
-    {${hasToken ? `"bearerToken": "${kubeconfigTemplates.token}", ` : ''}"tlsClientConfig": {
-      ${hasToken ? '' : `"certData": "${kubeconfigTemplates.certificate}",\n      "keyData": "${kubeconfigTemplates.key}",\n      `}${isInsecure ? '"insecure": true' : `"caData": "${kubeconfigTemplates.ca}"`}
-    } }`
 
 export const argoTool: InstallerSupport = {
   names: {
     title: 'Argo CD',
     objectNamespace: 'argocd',
+    // `NAME` stands for the name of the Application.
     mainFile: 'NAME.yaml',
+    // Argo CD runs `helm template`, so Helm has no record of the release.
     onlyRenders: true,
     isGitOps: true,
     storedId: 'argocd',
@@ -46,6 +31,7 @@ export const argoTool: InstallerSupport = {
   folderInZip: 'argocd/',
   keepsSecretsInMainFile: true,
   install: {
+    // The user applies the Application with kubectl, and then syncs it.
     ...createKubectlApplyInstallCommands(({ config }) => [
       buildArgoCommand(getArgoApplication(config), 'sync').text,
     ]),
@@ -58,7 +44,7 @@ export const argoTool: InstallerSupport = {
     ...defaultInstruction,
     note: `${t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`} ${defaultInstruction.note}`,
   }),
-  // The licence reaches the control plane in a Secret.
+  // The licence is not a Helm value: the control plane reads it from a Secret.
   licenceDelivery: 'secret',
   writeWorkloadDeployment: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,
@@ -69,18 +55,52 @@ export const argoTool: InstallerSupport = {
     writeNamedFleet: writeArgoFleet,
     writePullRequestFleet: writeArgoPullRequestFleet,
     needsRepositoryUrl: true,
-    // Names the Application and the file of one virtual cluster in the fleet.
-    getClusterInstallerFields: ({ name, kind, secrets }) => ({
-      name: toFleetNamespace(name),
-      owners: [
-        {
-          kind: 'ApplicationSet',
-          name: kind === 'several' ? 'vclusters' : 'vcluster-pull-requests',
-          namespace: 'argocd',
-        },
-      ],
-      fileName: `${secrets ? privateFolder : fleetFolder}/applicationset.yaml`,
-    }),
+    getClusterInstallerFields: describeFleetApplication,
   },
   operations: argoOperations,
+}
+
+/** Returns the name, the owner and the file of the Application of one virtual cluster in a fleet. */
+function describeFleetApplication({ name, kind, secrets }: FleetMember): Partial<InstallerDetails> {
+  const isNamedFleet = kind === 'several'
+  const applicationSetName = isNamedFleet ? 'vclusters' : 'vcluster-pull-requests'
+  const hasSecrets = secrets !== null
+  return {
+    name: toFleetApplicationName(name),
+    owners: [{ kind: 'ApplicationSet', name: applicationSetName, namespace: 'argocd' }],
+    fileName: `${hasSecrets ? privateFolder : fleetFolder}/applicationset.yaml`,
+  }
+}
+
+/**
+ * Formats the Secret that registers a virtual cluster as a destination in Argo CD. The result is a Go
+ * template: each field of `kubeconfigTemplates` is an expression that reads a credential from the kubeconfig.
+ * Source: Argo CD manual, "Declarative Setup", "Clusters".
+ */
+function formatClusterSecret(access: ClusterAccess): string {
+  const tokenField = access.hasToken ? `"bearerToken": "${kubeconfigTemplates.token}", ` : ''
+  const tlsFields = listTlsJsonFields(access).join(',\n      ')
+  return `
+metadata:
+  name: ${access.id}
+  namespace: argocd
+  labels: {argocd.argoproj.io/secret-type: cluster}
+stringData:
+  name: ${access.id}
+  server: ${access.server}
+  config: |
+    {${tokenField}"tlsClientConfig": {
+      ${tlsFields}
+    } }`
+}
+
+/** Without a token, Argo CD authenticates with a client certificate. */
+function listTlsJsonFields({ hasToken, isInsecure }: ClusterAccess): readonly string[] {
+  const serverTrustField = isInsecure ? '"insecure": true' : `"caData": "${kubeconfigTemplates.ca}"`
+  if (hasToken) return [serverTrustField]
+  return [
+    `"certData": "${kubeconfigTemplates.certificate}"`,
+    `"keyData": "${kubeconfigTemplates.key}"`,
+    serverTrustField,
+  ]
 }

@@ -12,59 +12,68 @@ import { buildArgoCommand } from './application.ts'
 // Unlike Helm, a sync of Argo CD does not delete the objects that a chart no longer renders. This file writes
 // the steps that prune them, except for those that contain data.
 
-const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
+/** Matches the kinds whose deletion loses data, such as `PersistentVolumeClaim`. */
+const kindWithDataPattern =
+  /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
 
 /**
- * A `--resource` value that selects exactly one object. Argo CD reads `*` and empty fields as wildcards, and
- * `!` as "all others".
+ * Matches a `--resource` value that selects exactly one object, such as `apps:StatefulSet:team-a`. Argo CD
+ * reads `*` and empty fields as wildcards, and `!` as "all others".
  */
-const singleResource = /^[\w.-]*:\w+:[\w.-]+$/
-
-const isPrunable = (object: JsonObject): boolean =>
-  singleResource.test(formatArgoResource(object)) &&
-  !kindsWithData.test(read.string(object, ['kind'])) &&
-  read.string(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
-
-const listArgoResources = (objects: readonly JsonObject[]): readonly string[] => [
-  ...new Set(objects.map(formatArgoResource)),
-]
+const singleResourcePattern = /^[\w.-]*:\w+:[\w.-]+$/
 
 /**
- * Prunes the objects, but only if the previous sync succeeded. `argocd app sync` also exits with an error if
- * it merely leaves objects to prune, so the phase of the operation is checked instead (argoproj/argo-cd
- * cmd/argocd/commands/app.go).
+ * Returns a step that prunes obsolete objects by name, and a step that lists those on which the user must
+ * decide.
  */
-function buildPruneStep(installer: InstallerDetails, objects: readonly JsonObject[]): InstallerStep {
-  const waitForSync = buildShellCommand(
+export function buildArgoPruneSteps(
+  application: InstallerDetails,
+  obsoleteObjects: readonly JsonObject[],
+): readonly InstallerStep[] {
+  const prunableObjects = obsoleteObjects.filter(isPrunable)
+  const remainingResources = listArgoResources(obsoleteObjects.filter((object) => !isPrunable(object)))
+  const steps: InstallerStep[] = []
+  if (prunableObjects.length > 0) steps.push(buildPruneStep(application, prunableObjects))
+  if (remainingResources.length > 0) {
+    const text = t`No longer rendered, but not pruned by this plan: ${remainingResources.join(', ')}. A sync that prunes everything deletes them with their data.`
+    steps.push({ text, commands: [] })
+  }
+  return steps
+}
+
+function isPrunable(object: JsonObject): boolean {
+  const canBeSelectedAlone = singleResourcePattern.test(formatArgoResource(object))
+  const containsData = kindWithDataPattern.test(read.string(object, ['kind']))
+  const isMarkedToKeep =
+    read.string(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) === 'keep'
+  return canBeSelectedAlone && !containsData && !isMarkedToKeep
+}
+
+/**
+ * Builds the step that prunes the objects, but only if the previous sync succeeded. `argocd app sync` also
+ * exits with an error if it merely leaves objects to prune, so the phase of the operation is checked instead
+ * (argoproj/argo-cd cmd/argocd/commands/app.go).
+ */
+function buildPruneStep(application: InstallerDetails, objects: readonly JsonObject[]): InstallerStep {
+  const checkSyncSucceeded = buildShellCommand(
     'kubectl wait',
-    `application.argoproj.io/${installer.name}`,
+    `application.argoproj.io/${application.name}`,
     ['--for', 'jsonpath={.status.operationState.phase}=Succeeded'],
     ['--timeout', '5s'],
-    ['--namespace', installer.namespace],
+    ['--namespace', application.namespace],
   )
-  const selection = listArgoResources(objects).map((resource) => ['--resource', resource] as const)
-  const volumeOwners = listArgoResources(objects.filter(deletesClaimsWithStatefulSet))
+  const resourceOptions = listArgoResources(objects).map((resource) => ['--resource', resource] as const)
+  const pruneCommand = buildArgoCommand(application, 'sync', ['--prune'], ...resourceOptions)
+  const volumeWarnings = listArgoResources(objects.filter(deletesClaimsWithStatefulSet)).map(
+    (statefulSet) => t`${statefulSet} has the retention policy Delete, so its volumes are deleted with it.`,
+  )
+  const instruction = t`If the sync ends with "resources require pruning", delete the objects that are no longer rendered at once:`
   return {
-    text: [
-      ...volumeOwners.map(
-        (owner) => t`${owner} has the retention policy Delete, so its volumes are deleted with it.`,
-      ),
-      t`If the sync ends with "resources require pruning", delete the objects that are no longer rendered at once:`,
-    ].join(' '),
-    commands: [chainCommands(waitForSync, buildArgoCommand(installer, 'sync', ['--prune'], ...selection))],
+    text: [...volumeWarnings, instruction].join(' '),
+    commands: [chainCommands(checkSyncSucceeded, pruneCommand)],
   }
 }
 
-/** Returns the steps that prune objects by name, and that list those on which the user must decide. */
-export function buildArgoPruneSteps(
-  installer: InstallerDetails,
-  objects: readonly JsonObject[],
-): readonly InstallerStep[] {
-  const prunableObjects = objects.filter(isPrunable)
-  const remainingResources = listArgoResources(objects.filter((object) => !isPrunable(object)))
-  const text = t`No longer rendered, but not pruned by this plan: ${remainingResources.join(', ')}. A sync that prunes everything deletes them with their data.`
-  return [
-    ...(prunableObjects.length > 0 ? [buildPruneStep(installer, prunableObjects)] : []),
-    ...(remainingResources.length > 0 ? [{ text, commands: [] }] : []),
-  ]
+function listArgoResources(objects: readonly JsonObject[]): readonly string[] {
+  return [...new Set(objects.map(formatArgoResource))]
 }

@@ -4,12 +4,14 @@ import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { mergeValues } from '../../../text/values/coalesce.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { warnOfUnattendedEtcdStart } from '../fleet/cluster-files.ts'
+import { warnOfUnattendedEtcdStart } from '../fleet/etcd-advice.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from '../fleet/split.ts'
 import {
   createFleetFile,
   fleetFolder,
-  type FleetWriter,
+  type FleetInput,
+  type FleetOutput,
+  type FleetStep,
   formatKustomization,
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
@@ -19,23 +21,35 @@ import {
   formatApplicationSet,
   buildApplicationTemplate,
   buildApplyApplicationSetStep,
-} from './several.ts'
+} from './application-set.ts'
 
-// Writes the Argo CD ApplicationSet that creates one virtual cluster for each GitHub pull request. In the
-// values, `probe.name` is a placeholder for the name of the virtual cluster.
+// Builds the files and steps for an Argo CD ApplicationSet that creates one virtual cluster for each GitHub
+// pull request.
+
+interface GitRepository {
+  readonly host: string
+  readonly owner: string
+  readonly repo: string
+}
 
 /** The name of each virtual cluster, as a Go template. */
 const nameTemplate = 'pr-{{ .number }}'
 const exampleRelease = { name: 'pr-1', namespace: toFleetNamespace('pr-1') }
 const tokenRef = { secretName: 'github-token', key: 'token' }
+const pollIntervalSeconds = 180
+
+/** Matches the start of `git@github.com:acme/app.git`, up to the colon. */
+const sshPrefixPattern = /^git@(?<host>[^:]+):/
+/** Matches `https://` at the start of a URL, and `.git` or `/` at its end. */
+const schemeOrSuffixPattern = /^https:\/\/|(?:\.git)?\/?$/g
 
 /**
  * Only pull requests with this label get a virtual cluster, because the generator cannot tell forks from
  * branches (argoproj/argo-cd applicationset/services/pull_request/github.go).
  */
-const label = 'preview'
+const previewLabel = 'preview'
 
-const labelComment = `# The label "${label}" gives a pull request a virtual cluster, even if it comes
+const previewLabelComment = `# The label "${previewLabel}" gives a pull request a virtual cluster, even if it comes
 # from a fork. Anyone with triage access can add it: do not let a bot do so.
 # Without the label filter, anyone who can open a pull request gets one.
 #
@@ -44,89 +58,117 @@ const labelComment = `# The label "${label}" gives a pull request a virtual clus
 # head_sha or branch, its author could deploy anything to the host cluster.
 `
 
-/**
- * Returns the `github` section of the pull request generator for a repository URL. Source: Argo CD manual,
- * applicationset/Generators-Pull-Request.md.
- */
-function buildGithubGenerator(url: string): JsonObject {
-  // Reduces `git@HOST:OWNER/REPO.git` and `https://HOST/OWNER/REPO.git` to `HOST/OWNER/REPO`, and splits
-  // that.
-  const [host = '', owner = 'OWNER', repo = 'REPOSITORY'] = url
-    .replace(/^git@([^:]+):/, '$1/')
-    .replaceAll(/^https:\/\/|(?:\.git)?\/?$/g, '')
-    .split('/')
-  return { owner, repo, ...(host !== 'github.com' && { api: `https://${host}/` }), tokenRef, labels: [label] }
+export function writeArgoPullRequestFleet(input: FleetInput): FleetOutput {
+  const repository = parseRepositoryUrl(getFleetRepositoryUrl(input.fleet))
+  const spec = buildApplicationSetSpec(input, repository)
+  const applicationSetYaml = previewLabelComment + formatApplicationSet('vcluster-pull-requests', spec)
+  const applicationSetFile = buildApplicationSetFile(input, applicationSetYaml)
+  const applyStep = buildApplyApplicationSetStep(
+    applicationSetFile,
+    t`The label “${previewLabel}” gives a pull request a virtual cluster with the values of the default branch, even if it comes from a fork. Anyone with triage access can add it: do not let a bot do so. Closing the pull request or removing the label deletes the namespace and its volumes.`,
+  )
+  const notes = [...warnOfUnattendedEtcdStart(input)]
+  if (isSelfHosted(repository)) {
+    notes.push(
+      t`The generator is written for GitHub Enterprise. For another Git server, replace its github section.`,
+    )
+  }
+  return {
+    files: [
+      applicationSetFile,
+      createFleetFile('values.yaml', input.sharedValuesYaml),
+      ...buildNamespaceFiles(),
+    ],
+    steps: [buildTokenStep(), applyStep, buildConnectStep(input)],
+    notes,
+  }
 }
 
 /**
- * Writes files that create one Application for each pull request. Argo CD does not delete a namespace from
- * `CreateNamespace`, nor the volume claims of a StatefulSet, so the Namespace is one of the objects of the
- * Application. Kustomize renames it.
+ * Splits `git@HOST:OWNER/REPO.git` or `https://HOST/OWNER/REPO.git`. A missing part becomes a placeholder.
  */
-export const writeArgoPullRequestFleet: FleetWriter = (input) => {
-  const { fleet, chartVersion, sharedValuesYaml, getClusterOverrides, getSecretValues } = input
-  const values = mergeValues(
-    getSecretValues?.(placeholderRelease.name) ?? {},
-    getClusterOverrides(placeholderRelease.name),
-  )
-  const generator = buildGithubGenerator(getFleetRepositoryUrl(fleet))
+function parseRepositoryUrl(url: string): GitRepository {
+  const urlWithoutSshSyntax = url.replace(sshPrefixPattern, '$<host>/')
+  const hostAndPath = urlWithoutSshSyntax.replaceAll(schemeOrSuffixPattern, '')
+  const [host = '', owner = 'OWNER', repo = 'REPOSITORY'] = hostAndPath.split('/')
+  return { host, owner, repo }
+}
+
+function isSelfHosted({ host }: GitRepository): boolean {
+  return host !== 'github.com'
+}
+
+function buildApplicationSetSpec(input: FleetInput, repository: GitRepository): JsonObject {
   const template = buildApplicationTemplate(input, {
-    name: nameTemplate,
-    version: chartVersion,
-    // Escapes `{{` in the user's values, which the ApplicationSet would evaluate as a Go template.
-    values: replacePlaceholderReleaseName(dumpYaml(values).replaceAll('{{', '{{ "{{" }}'), nameTemplate),
+    releaseName: nameTemplate,
+    chartVersion: input.chartVersion,
+    valuesYaml: formatValuesTemplate(input),
     syncPolicy: { automated: { prune: true } },
-    objects: { path: `${fleetFolder}/namespace`, kustomize: { namespace: toFleetNamespace(nameTemplate) } },
+    // The Git source also deploys the files of `buildNamespaceFiles`.
+    gitSourceFields: {
+      path: `${fleetFolder}/namespace`,
+      kustomize: { namespace: toFleetNamespace(nameTemplate) },
+    },
   })
-  const spec = { generators: [{ pullRequest: { github: generator, requeueAfterSeconds: 180 } }], template }
+  const pullRequest = { github: buildGithubSection(repository), requeueAfterSeconds: pollIntervalSeconds }
+  return { generators: [{ pullRequest }], template }
+}
+
+/**
+ * Returns the `github` section of the pull request generator. Source: Argo CD manual,
+ * applicationset/Generators-Pull-Request.md.
+ */
+function buildGithubSection(repository: GitRepository): JsonObject {
+  const { host, owner, repo } = repository
+  const apiField = isSelfHosted(repository) ? { api: `https://${host}/` } : {}
+  return { owner, repo, ...apiField, tokenRef, labels: [previewLabel] }
+}
+
+/**
+ * Returns the secret and name-dependent values as a Go template. They are built for a placeholder name, which
+ * is then replaced with `nameTemplate`.
+ */
+function formatValuesTemplate({ getClusterOverrides, getSecretValues }: FleetInput): string {
+  const secretValues = getSecretValues?.(placeholderRelease.name) ?? {}
+  const values = mergeValues(secretValues, getClusterOverrides(placeholderRelease.name))
+  // The ApplicationSet would evaluate a `{{` in the user's values, so it is escaped.
+  const escapedYaml = dumpYaml(values).replaceAll('{{', '{{ "{{" }}')
+  return replacePlaceholderReleaseName(escapedYaml, nameTemplate)
+}
+
+/**
+ * Argo CD does not delete a namespace from `CreateNamespace`, nor the volume claims of a StatefulSet. So the
+ * Namespace is one of the objects of the Application, and Kustomize renames it for each pull request.
+ */
+function buildNamespaceFiles(): FleetOutput['files'] {
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pull-request' } }
-  const applicationSet = buildApplicationSetFile(
-    input,
-    labelComment + formatApplicationSet('vcluster-pull-requests', spec),
+  return [
+    createFleetFile('namespace/kustomization.yaml', formatKustomization({ resources: ['namespace.yaml'] })),
+    createFleetFile('namespace/namespace.yaml', dumpYaml(namespace)),
+  ]
+}
+
+function buildTokenStep(): FleetStep {
+  const createSecretCommand = formatCommandText(
+    'kubectl create secret generic',
+    tokenRef.secretName,
+    ['--namespace', 'argocd'],
+    ['--from-literal', `${tokenRef.key}=TOKEN`],
   )
   return {
-    files: [
-      applicationSet,
-      createFleetFile('values.yaml', sharedValuesYaml),
-      createFleetFile('namespace/kustomization.yaml', formatKustomization({ resources: ['namespace.yaml'] })),
-      createFleetFile('namespace/namespace.yaml', dumpYaml(namespace)),
-    ],
-    steps: [
-      {
-        id: 'token',
-        title: t`Let Argo CD list pull requests`,
-        note: t`Replace TOKEN with a GitHub token that can read the pull requests of the repository.`,
-        commands: [
-          formatCommandText(
-            'kubectl create secret generic',
-            tokenRef.secretName,
-            ['--namespace', 'argocd'],
-            ['--from-literal', `${tokenRef.key}=TOKEN`],
-          ),
-        ],
-      },
-      buildApplyApplicationSetStep(
-        applicationSet,
-        t`The label “${label}” gives a pull request a virtual cluster with the values of the default branch, even if it comes from a fork. Anyone with triage access can add it: do not let a bot do so. Closing the pull request or removing the label deletes the namespace and its volumes.`,
-      ),
-      {
-        id: 'connect',
-        title: t`Connect`,
-        note: t`Replace 1 with the number of the pull request.`,
-        commands: [
-          buildConnectCommand({ ...input.config, release: { ...input.config.release, ...exampleRelease } })
-            .text,
-        ],
-      },
-    ],
-    notes: [
-      ...warnOfUnattendedEtcdStart(input),
-      // The generator has an `api` field only for another server than github.com.
-      ...('api' in generator
-        ? [
-            t`The generator is written for GitHub Enterprise. For another Git server, replace its github section.`,
-          ]
-        : []),
-    ],
+    id: 'token',
+    title: t`Let Argo CD list pull requests`,
+    note: t`Replace TOKEN with a GitHub token that can read the pull requests of the repository.`,
+    commands: [createSecretCommand],
+  }
+}
+
+function buildConnectStep({ config }: FleetInput): FleetStep {
+  const exampleConfig = { ...config, release: { ...config.release, ...exampleRelease } }
+  return {
+    id: 'connect',
+    title: t`Connect`,
+    note: t`Replace 1 with the number of the pull request.`,
+    commands: [buildConnectCommand(exampleConfig).text],
   }
 }

@@ -14,10 +14,25 @@ import {
 import { buildDownloadValues, ensureNonEmptyValues } from '../shared/download-values.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 
-// Writes the objects with which Cluster API installs a virtual cluster.
+// Builds the objects with which Cluster API installs a virtual cluster: a Namespace, a Cluster, and a
+// VCluster of the provider loft-sh/cluster-api-provider-vcluster. Since version 0.2.0, the provider supports
+// chart 0.20 and later.
 
-const kind = 'VCluster'
-const apiVersion = 'infrastructure.cluster.x-k8s.io/v1alpha1'
+const vclusterResourceType = { apiVersion: 'infrastructure.cluster.x-k8s.io/v1alpha1', kind: 'VCluster' }
+
+export function buildClusterApiFiles(input: DownloadInput): DownloadResult {
+  const { release } = input.config
+  const objects = [
+    buildNamespaceObject(release),
+    buildCluster(release.name, release.namespace),
+    buildVCluster(input),
+  ]
+  return {
+    ok: true,
+    files: [{ name: toYamlFileName(release), text: formatYamlDocuments(objects), language: 'yaml' }],
+    notes: [...listInstallWarnings(input), ...listProviderNotes(input)],
+  }
+}
 
 /**
  * Returns a Cluster that uses the VCluster of the same name and namespace as control plane and
@@ -28,50 +43,38 @@ function buildCluster(name: string, namespace: string): JsonObject {
     apiVersion: 'cluster.x-k8s.io/v1beta1',
     kind: 'Cluster',
     metadata: { name, namespace },
-    spec: { controlPlaneRef: { apiVersion, kind, name }, infrastructureRef: { apiVersion, kind, name } },
+    spec: {
+      controlPlaneRef: { ...vclusterResourceType, name },
+      infrastructureRef: { ...vclusterResourceType, name },
+    },
   }
 }
 
-/**
- * Writes the resources of the Cluster API provider for vCluster (loft-sh/cluster-api-provider-vcluster). Its
- * controller installs the chart as a release with the name and namespace of the VCluster; since provider
- * 0.2.0, it supports chart 0.20 and later. Values are text, which preserves nulls.
- */
-export function buildClusterApiFiles(input: DownloadInput): DownloadResult {
-  const { config, catalog, view } = input
-  const { name, namespace } = config.release
+/** The provider installs the chart as a release with the name and namespace of the VCluster. */
+function buildVCluster(input: DownloadInput): JsonObject {
+  const { name, namespace } = input.config.release
+  const chart = { name: chartSource.chart, repo: chartSource.repository, version: input.catalog.chartVersion }
   const { allValues } = buildDownloadValues(input)
-  const vcluster: JsonObject = {
-    apiVersion,
-    kind,
-    metadata: { name, namespace },
-    spec: {
-      helmRelease: {
-        chart: {
-          name: chartSource.chart,
-          repo: chartSource.repository,
-          version: catalog.chartVersion,
-        },
-        values: dumpYaml(ensureNonEmptyValues(allValues)),
-      },
-    },
-  }
-  const objects = [buildNamespaceObject(config.release), buildCluster(name, namespace), vcluster]
-  const hasPrivateNodes = getAtPath(view.minimalOverrides, ['privateNodes', 'enabled']) === true
+  // The values are one YAML string, so a null that removes a chart default reaches Helm unchanged.
+  const valuesYaml = dumpYaml(ensureNonEmptyValues(allValues))
   return {
-    ok: true,
-    files: [
-      { name: toYamlFileName(input.config.release), text: formatYamlDocuments(objects), language: 'yaml' },
-    ],
-    notes: [
-      ...listInstallWarnings(input),
-      t`Requires version 0.2.0 or later of the provider: ${formatInlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])}. It installs into the cluster in which it runs.`,
-      t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
-      ...(hasPrivateNodes
-        ? [
-            t`This VCluster includes no machines: join private nodes as without Cluster API. Machines require provider 0.3, a pre-release with its own kinds.`,
-          ]
-        : []),
-    ],
+    ...vclusterResourceType,
+    metadata: { name, namespace },
+    spec: { helmRelease: { chart, values: valuesYaml } },
   }
+}
+
+function listProviderNotes({ view }: DownloadInput): readonly string[] {
+  const initCommand = formatInlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])
+  const notes = [
+    t`Requires version 0.2.0 or later of the provider: ${initCommand}. It installs into the cluster in which it runs.`,
+    t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
+  ]
+  const hasPrivateNodes = getAtPath(view.minimalOverrides, ['privateNodes', 'enabled']) === true
+  if (hasPrivateNodes) {
+    notes.push(
+      t`This VCluster includes no machines: join private nodes as without Cluster API. Machines require provider 0.3, a pre-release with its own kinds.`,
+    )
+  }
+  return notes
 }

@@ -4,7 +4,9 @@ import type { InstallerSupport } from '../tool.ts'
 import { buildClusterApiFiles } from './files.ts'
 import { clusterApiOperations } from './operate.ts'
 
-/** Describes Cluster API as an installer: the files that we write for it, and how the user installs them. */
+/**
+ * Describes Cluster API as an installer: the file that we write for it, and how the user installs that file.
+ */
 export const clusterApiTool: InstallerSupport = {
   names: { title: 'Cluster API' },
   description: () => t`A Cluster and a VCluster for the vCluster provider of Cluster API.`,
@@ -15,14 +17,14 @@ export const clusterApiTool: InstallerSupport = {
     ...createKubectlApplyInstallCommands(),
     describeExpectedResult: () =>
       t`Requires the vCluster provider in this cluster, which installs the chart.`,
+    // The provider may create the objects of the chart some time after `kubectl apply` has returned.
     createsObjectsLater: true,
   },
-  // The files are not meant for Git, and need no special instruction for secrets.
+  // The file is not meant for Git, and needs no special instruction for secrets.
   commitEffect: null,
   adaptSecretsInstruction: null,
-  // The licence reaches the control plane in a Secret.
   licenceDelivery: 'secret',
-  // It installs only one virtual cluster at a time.
+  // Cluster API installs only one virtual cluster at a time.
   fleetSupport: null,
   operations: clusterApiOperations,
 }

@@ -6,7 +6,10 @@ import {
   type InstallerOperations,
 } from '../shared/operations.ts'
 
-/** The commands that upgrade and remove a release which the vCluster provider of Cluster API manages. */
+/**
+ * The commands that upgrade and remove a release which the vCluster provider of Cluster API manages. The
+ * `installer` of such a release describes its VCluster object.
+ */
 export const clusterApiOperations: InstallerOperations = {
   takesValuesFile: false,
   pauseAndResume: null,
@@ -14,32 +17,33 @@ export const clusterApiOperations: InstallerOperations = {
   upgradeNote: () => t`Do not use helm upgrade: the next change of the VCluster would undo it.`,
   // The provider upgrades the release when the VCluster changes (loft-sh/cluster-api-provider-vcluster
   // controllers/vcluster_controller.go).
-  waitForUpgrade: ({ installer, release }) =>
+  waitForUpgrade: ({ installer: vcluster, release }) =>
     buildShellCommand(
       'kubectl wait',
-      `vcluster.infrastructure.cluster.x-k8s.io/${installer.name}`,
+      `vcluster.infrastructure.cluster.x-k8s.io/${vcluster.name}`,
       ['--for', 'condition=HelmChartDeployed'],
       ['--timeout', '10m'],
       ['--namespace', release.namespace],
     ),
-  apply: ({ installer }) => [
-    installer.areInputsKnown
-      ? { text: t`Apply the changed VCluster.`, commands: [buildApplyObjectFileCommand(installer)] }
-      : buildDeployItYourselfStep(),
-  ],
-  // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the
-  // VCluster (loft-sh/cluster-api-provider-vcluster templates/cluster-template.yaml,
-  // controllers/vcluster_controller.go@v0.2.2).
+  apply({ installer: vcluster }) {
+    const isFileKnownToBeComplete = vcluster.areInputsKnown
+    if (!isFileKnownToBeComplete) return [buildDeployItYourselfStep()]
+    return [{ text: t`Apply the changed VCluster.`, commands: [buildApplyObjectFileCommand(vcluster)] }]
+  },
+  // The Cluster owns the VCluster, and usually has its name. With the VCluster, the provider deletes the
+  // volume claim of the first control-plane pod (loft-sh/cluster-api-provider-vcluster
+  // templates/cluster-template.yaml, controllers/vcluster_controller.go@v0.2.2).
   remove: ({ installer: { name, namespace } }) => [
     {
-      text: t`Delete the Cluster. This also deletes the volume claim ${getFirstClaimName(name)}, if there is one: back up its data first.`,
+      text: t`Delete the Cluster. This also deletes the volume claim ${getFirstPodClaimName(name)}, if there is one: back up its data first.`,
       commands: [
         buildShellCommand('kubectl delete', `cluster.cluster.x-k8s.io/${name}`, ['--namespace', namespace]),
       ],
     },
   ],
-  listRemainingClaims: (claims, { name }) => claims.filter((claim) => claim !== getFirstClaimName(name)),
+  listRemainingClaims: (claims, { name }) => claims.filter((claim) => claim !== getFirstPodClaimName(name)),
 }
 
-/** Returns the name of the volume claim of the first control-plane pod. */
-const getFirstClaimName = (name: string): string => `data-${name}-0`
+function getFirstPodClaimName(vclusterName: string): string {
+  return `data-${vclusterName}-0`
+}

@@ -28,18 +28,21 @@ export const buildDockerDriverCommand = (verb: string, ...parts: readonly Comman
 const buildCreateCommand = (
   name: string,
   chart: InstalledChart,
-  files: readonly ShellWord[],
+  valuesFiles: readonly ShellWord[],
   ...options: readonly ShellOption[]
-): PrintedCommand =>
-  buildDockerDriverCommand('create', name, ...buildValuesFileOptions(...files), ...options, [
-    '--chart-version',
-    getInstalledChartVersion(chart),
-  ])
+): PrintedCommand => {
+  const valuesOptions = buildValuesFileOptions(...valuesFiles)
+  const versionOption: ShellOption = ['--chart-version', getInstalledChartVersion(chart)]
+  return buildDockerDriverCommand('create', name, ...valuesOptions, ...options, versionOption)
+}
 
 export const formatKeepFileNote = (): string =>
   t`Keep the file: an upgrade without it deletes all workers with their volumes.`
 
-/** Returns all steps from a machine that has only Docker to a reachable cluster. */
+/**
+ * Returns all steps from a computer that has only Docker to a reachable cluster. The `result` of a step is
+ * the output that the user should expect, and `machines` are the containers that act as nodes.
+ */
 export const buildDockerInstallSteps = ({
   name,
   chart,
@@ -66,8 +69,8 @@ export const buildDockerInstallSteps = ({
 export const buildDockerUpgradeCommand = (
   name: string,
   chart: InstalledChart,
-  ...files: readonly ShellWord[]
-): PrintedCommand => buildCreateCommand(name, chart, files, ['--upgrade'])
+  ...valuesFiles: readonly ShellWord[]
+): PrintedCommand => buildCreateCommand(name, chart, valuesFiles, ['--upgrade'])
 
 export const dockerOperations: InstallerOperations = {
   pauseAndResume: null,

@@ -9,10 +9,10 @@ import {
   buildDockerUpgradeCommand,
 } from './commands.ts'
 
-const install: HostlessInstaller = {
+const installCommands: HostlessInstaller = {
   deploymentMode: 'docker',
   buildSteps: buildDockerInstallSteps,
-  buildUpgradeCommand: (name, chart, file) => buildDockerUpgradeCommand(name, chart, file),
+  buildUpgradeCommand: (name, chart, valuesFile) => buildDockerUpgradeCommand(name, chart, valuesFile),
 }
 
 /**
@@ -23,12 +23,16 @@ export const dockerTool: InstallerSupport = {
   names: { title: 'Docker' },
   description: () =>
     t`One command of the vCluster CLI, which runs the cluster in containers on your computer.`,
-  buildFiles: (input) => buildHostlessFiles(install, 'docker-create.sh', input, formatKeepFileNote()),
-  folderInZip: null, // Not in the zip of all targets.
-  install,
-  commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // Secrets need no special instruction.
-  licenceDelivery: 'login', // A login to vCluster Platform provides the licence.
-  fleetSupport: null, // It installs only one virtual cluster at a time.
+  buildFiles: (input) => buildHostlessFiles(installCommands, 'docker-create.sh', input, formatKeepFileNote()),
+  // The zip that offers all installers for a host cluster has no folder for Docker.
+  folderInZip: null,
+  install: installCommands,
+  // The files are not meant for Git, and need no special instruction for secrets.
+  commitEffect: null,
+  adaptSecretsInstruction: null,
+  // A login to vCluster Platform provides the licence.
+  licenceDelivery: 'login',
+  // The Docker driver installs only one virtual cluster at a time.
+  fleetSupport: null,
   operations: dockerOperations,
 }

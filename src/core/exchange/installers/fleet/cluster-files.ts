@@ -1,113 +1,106 @@
 import { t } from '../../../../i18n/index.ts'
 import { namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
 import type { InstallerDetails } from '../../../config.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
-import { isSameJson, getAtPath } from '../../../text/values/tree.ts'
+import { isSameJson } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { mustStartWithOneMember } from '../shared/first-member.ts'
 import { createPrivateFile, privateFolder, secretValuesFile } from '../shared/private-files.ts'
 import type { TargetFile } from '../shared/target.ts'
 import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from './writer.ts'
 
-// The values files and notes of a fleet: several virtual clusters that share one values file, and have one
-// small file each.
+// Builds and names the values files of a fleet: several virtual clusters that share one values file, and have
+// one small file each. Secret values go into a private folder. They share one file there, unless a secret
+// contains the name of its virtual cluster, as a connection string may.
 
 /**
- * Returns the shared values, a values file for each name, and the secret values. Helm, the vCluster CLI and
- * Terraform read the same files.
+ * Returns the file of shared values, a file for each virtual cluster, and the files of secret values. Helm,
+ * the vCluster CLI and Terraform read the same files.
  */
 export function buildFleetValuesFiles(input: FleetInput): readonly TargetFile[] {
-  const { fleet, chartVersion, sharedValuesYaml, getClusterOverrides, getSecretValues } = input
-  // Keyed by file name, so that a file which all virtual clusters share is written once.
-  const secrets = new Map<string, ReturnType<typeof getClusterOverrides>>()
-  if (getSecretValues)
-    for (const name of fleet.names) secrets.set(getSecretFileName(input, name), getSecretValues(name))
   return [
-    createFleetFile('values.yaml', sharedValuesYaml),
-    ...fleet.names.map((name) => {
-      const memberOverrides = getClusterOverrides(name)
-      const values = Object.keys(memberOverrides).length > 0 ? dumpYaml(memberOverrides) : ''
-      return createFleetFile(
-        `clusters/${name}.yaml`,
-        `${chartVersionCommentPrefix}${chartVersion}\n${values}`,
-      )
-    }),
-    ...Array.from(secrets, ([file, values]) => createPrivateFile(file, dumpYaml(values))),
+    createFleetFile('values.yaml', input.sharedValuesYaml),
+    ...input.fleet.names.map((name) => buildClusterFile(input, name)),
+    ...buildSecretFiles(input),
   ]
 }
 
 /**
- * Returns the file with the secret values of `name`. All virtual clusters share one, unless a secret contains
- * the name, as a connection string may. To find that out, it compares the secrets of two arbitrary names.
+ * Returns a list with the path of the virtual cluster's secret file, relative to the fleet's folder. The list
+ * is empty if there are no secrets. `name` may be an expression, such as `$name`.
  */
-const getSecretFileName = ({ getSecretValues }: FleetInput, name: string): string =>
-  isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
-    ? secretValuesFile
-    : `${privateFolder}/${name}.values.yaml`
+export function listFleetSecretFiles(input: FleetInput, name: string): readonly string[] {
+  const hasSecretValues = input.getSecretValues !== null
+  return hasSecretValues ? [`../${getSecretFilePath(input, name)}`] : []
+}
 
-/**
- * Lists the path of the secret values relative to the fleet's folder; empty without secrets. `name` may be an
- * expression, such as `$name`.
- */
-export const listFleetSecretFiles = (input: FleetInput, name: string): readonly string[] =>
-  input.getSecretValues ? [`../${getSecretFileName(input, name)}`] : []
-
-/** Returns the note that explains how to add a virtual cluster to the fleet later. */
 export function explainAddingToFleet(input: FleetInput): string {
-  const note = t`To add a virtual cluster later, add a file to the folder clusters. Deleting or renaming a file does not remove its virtual cluster.`
-  return getSecretFileName(input, 'NAME') === secretValuesFile
-    ? note
-    : `${note} ${t`Each also needs its own file in ${privateFolder}.`}`
+  const advice = t`To add a virtual cluster later, add a file to the folder clusters. Deleting or renaming a file does not remove its virtual cluster.`
+  if (areSecretsShared(input)) return advice
+  const secretFileAdvice = t`Each also needs its own file in ${privateFolder}.`
+  return `${advice} ${secretFileAdvice}`
 }
 
 /**
- * Checks whether the shared values have embedded etcd with several replicas, so that each new virtual cluster
- * must start with 1. Reads the values and not the manifests, because the files are also written for values
- * that do not render yet.
+ * Returns the `valuesFiles` of one virtual cluster in Helm's order, as seen from the root of the repository.
  */
-export const fleetHasSeveralEtcdMembers = ({ sharedValues }: FleetInput): boolean =>
-  mustStartWithOneMember(
-    getAtPath(sharedValues, paths.embeddedEtcdEnabled) === true,
-    Number(getAtPath(sharedValues, paths.controlPlaneReplicas)),
-  )
-
-/**
- * Puts the advice to start with 1 etcd member before `note`, if it applies. For tools that install from Git.
- * @param key where the file of one virtual cluster has its values, such as `spec.values`
- */
-export const prependFirstMemberNote = (input: FleetInput, key: string, note: string): string =>
-  fleetHasSeveralEtcdMembers(input)
-    ? `${t`Several etcd members that start at the same time may form separate clusters. First set ${[key, ...paths.controlPlaneReplicas].join('.')} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`} ${note}`
-    : note
-
-/**
- * Warns about several embedded etcd members: a pull request is installed unattended, so it cannot start with
- * 1 member first.
- */
-export const warnOfUnattendedEtcdStart = (input: FleetInput): readonly string[] =>
-  fleetHasSeveralEtcdMembers(input)
-    ? [
-        t`Several etcd members that start at the same time may form separate clusters. For pull requests, use 1 replica or another backing store.`,
-      ]
-    : []
-
-/** Lists the values files of one virtual cluster, as seen from the root of the repository. */
 export function listFleetMemberFiles({
   name,
   kind,
   secrets,
 }: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
-  const secretsJson = JSON.stringify(secrets)
-  // A text contains a name if removing that name changes it.
-  const secretsContain = (word: string): boolean => replaceName(secretsJson, word, '') !== secretsJson
-  const dependsOnName = kind === 'several' && (secretsContain(name) || secretsContain(namePlaceholder))
-  const secretFile = dependsOnName ? `${privateFolder}/${name}.values.yaml` : secretValuesFile
-  return {
-    valuesFiles: [
-      `${fleetFolder}/values.yaml`,
-      ...(secrets ? [secretFile] : []),
-      ...(kind === 'several' ? [`${fleetFolder}/clusters/${name}.yaml`] : []),
-    ],
+  // The other kind of fleet has a virtual cluster for each pull request, and no files with their names.
+  const isNamedFleet = kind === 'several'
+  const valuesFiles = [`${fleetFolder}/values.yaml`]
+  if (secrets) {
+    const hasUnsharedSecrets = isNamedFleet && containsClusterName(secrets, name)
+    valuesFiles.push(hasUnsharedSecrets ? getUnsharedSecretFilePath(name) : secretValuesFile)
   }
+  if (isNamedFleet) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
+  return { valuesFiles }
+}
+
+/** The file starts with a comment that names the chart version. */
+function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): TargetFile {
+  const overrides = getClusterOverrides(name)
+  const overridesYaml = Object.keys(overrides).length > 0 ? dumpYaml(overrides) : ''
+  return createFleetFile(
+    `clusters/${name}.yaml`,
+    `${chartVersionCommentPrefix}${chartVersion}\n${overridesYaml}`,
+  )
+}
+
+function buildSecretFiles(input: FleetInput): readonly TargetFile[] {
+  const { fleet, getSecretValues } = input
+  if (!getSecretValues) return []
+  // The map keeps a file that all virtual clusters share only once.
+  const secretsByFilePath = new Map<string, JsonObject>()
+  for (const name of fleet.names) secretsByFilePath.set(getSecretFilePath(input, name), getSecretValues(name))
+  return Array.from(secretsByFilePath, ([filePath, secrets]) =>
+    createPrivateFile(filePath, dumpYaml(secrets)),
+  )
+}
+
+function getSecretFilePath(input: FleetInput, name: string): string {
+  return areSecretsShared(input) ? secretValuesFile : getUnsharedSecretFilePath(name)
+}
+
+function getUnsharedSecretFilePath(name: string): string {
+  return `${privateFolder}/${name}.values.yaml`
+}
+
+/** If two arbitrary names give the same secret values, no secret contains the name. */
+function areSecretsShared({ getSecretValues }: FleetInput): boolean {
+  return isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
+}
+
+/**
+ * Checks whether the secrets of one virtual cluster contain its name, or the placeholder that the user can
+ * type for it. This serves callers that have no `FleetInput` for `areSecretsShared`.
+ */
+function containsClusterName(secrets: JsonObject, name: string): boolean {
+  const secretsJson = JSON.stringify(secrets)
+  // `replaceName` only replaces whole words, so the text changes exactly if it contains the word.
+  const containsWord = (word: string): boolean => replaceName(secretsJson, word, '') !== secretsJson
+  return containsWord(name) || containsWord(namePlaceholder)
 }

@@ -8,7 +8,7 @@ import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { addPrivateIgnoreFile } from '../shared/private-files.ts'
 import { buildFleetMemberValues, splitFleetValues } from './split.ts'
-import type { FleetOutput, FleetSupport } from './writer.ts'
+import type { FleetInput, FleetOutput, FleetSupport } from './writer.ts'
 
 export { placeholderRelease, insertPlaceholderReleaseName } from './split.ts'
 export { buildFleetInstallSteps } from './steps.ts'
@@ -21,47 +21,63 @@ export interface FleetRequest {
   readonly fleet: Fleet
   readonly config: Config
   readonly catalog: Pick<Catalog, 'chartVersion'>
-  /** The values file of the form, for its comments. */
+  /** The values file of the form. Its comments are kept in the shared values file. */
   readonly text: string
   /**
-   * The values that the form produces for a made-up release name (`probe.name`). Each setting that contains
-   * that name differs between the virtual clusters.
+   * The values that the form produces for the made-up name of `placeholderRelease`. Each setting that
+   * contains that name differs between the virtual clusters.
    */
   readonly probed: JsonObject
-  /** The settings that go into private files. */
+  /** The paths of the secret settings, which go into files that Git ignores. */
   readonly secretPaths?: readonly Path[]
 }
 
+/** The files and steps of a fleet, or a message that says why there are none. */
+type FleetResult =
+  | { readonly ok: true; readonly output: FleetOutput }
+  | { readonly ok: false; readonly message: string }
+
 /**
- * Returns the files that install a fleet with a tool, or a message that says why there are
- * none.
+ * Builds the files and steps that install a fleet. `fleetSupport` has the functions of the chosen installer
+ * that write each kind of fleet, and is null if it supports no fleets.
  */
-export function writeFleet(
-  support: FleetSupport | null,
-  { fleet, config, catalog: { chartVersion }, text, probed, secretPaths = [] }: FleetRequest,
-): FleetOutput | string {
-  const write = fleet.kind === 'several' ? support?.writeNamedFleet : support?.writePullRequestFleet
-  if (!write)
-    return t`The wizard has no files for pull requests with this tool. Choose Argo CD, Helm or the vCluster CLI.`
-  if (fleet.kind === 'several' && fleet.names.length === 0) return t`Enter at least one name.`
-  const { plain: publicValues, secret: secretValues } = splitSecrets(probed, secretPaths)
-  const getSecretValues =
-    secretPaths.length > 0 ? (name: string) => buildFleetMemberValues(secretValues, name) : null
-  const split = splitFleetValues(publicValues)
-  // `writeOverridesIntoText` changes the user's text to the shared values, and keeps its comments.
-  const sharedYaml =
-    Object.keys(split.sharedValues).length > 0
-      ? writeOverridesIntoText(text, split.sharedValues)
-      : dumpYaml({})
-  // The file header is removed, because it names a single release.
-  const sharedText = appendPrivateSettingsComment(removeFileHeader(sharedYaml), probed, secretPaths)
-  const output = write({
-    ...split,
-    getSecretValues,
-    fleet,
-    config,
-    chartVersion,
-    sharedValuesYaml: sharedText,
-  })
-  return { ...output, files: addPrivateIgnoreFile(output.files) }
+export function writeFleet(fleetSupport: FleetSupport | null, request: FleetRequest): FleetResult {
+  const { fleet } = request
+  const isNamedFleet = fleet.kind === 'several'
+  const writeOutput = isNamedFleet ? fleetSupport?.writeNamedFleet : fleetSupport?.writePullRequestFleet
+  if (!writeOutput) {
+    const message = t`The wizard has no files for pull requests with this tool. Choose Argo CD, Helm or the vCluster CLI.`
+    return { ok: false, message }
+  }
+  if (isNamedFleet && fleet.names.length === 0) return { ok: false, message: t`Enter at least one name.` }
+  const output = writeOutput(buildFleetInput(request))
+  return { ok: true, output: { ...output, files: addPrivateIgnoreFile(output.files) } }
+}
+
+/**
+ * Divides the values into three parts: the secret values, the shared values, and those that contain the name.
+ */
+function buildFleetInput(request: FleetRequest): FleetInput {
+  const secretPaths = request.secretPaths ?? []
+  const { plain: nonSecretValues, secret: secretValues } = splitSecrets(request.probed, secretPaths)
+  const { sharedValues, getClusterOverrides } = splitFleetValues(nonSecretValues)
+  const hasSecrets = secretPaths.length > 0
+  return {
+    sharedValues,
+    getClusterOverrides,
+    getSecretValues: hasSecrets ? (name) => buildFleetMemberValues(secretValues, name) : null,
+    fleet: request.fleet,
+    config: request.config,
+    chartVersion: request.catalog.chartVersion,
+    sharedValuesYaml: formatSharedValuesFile(sharedValues, request),
+  }
+}
+
+/** Edits the user's values file down to the shared values, so that its comments are kept. */
+function formatSharedValuesFile(sharedValues: JsonObject, request: FleetRequest): string {
+  const hasSharedValues = Object.keys(sharedValues).length > 0
+  const editedYaml = hasSharedValues ? writeOverridesIntoText(request.text, sharedValues) : dumpYaml({})
+  // The file header names a single release, so it does not fit a fleet.
+  const yamlWithoutHeader = removeFileHeader(editedYaml)
+  return appendPrivateSettingsComment(yamlWithoutHeader, request.probed, request.secretPaths ?? [])
 }

@@ -5,16 +5,13 @@ import {
   wordWithShellVariables,
   formatInlineCommand,
   requiredShellVariable,
+  type ShellOption,
 } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
 import { buildValuesFileOptions } from '../shared/commands.ts'
 import { buildReplicasOption, formatWaitForMembers } from '../shared/first-member.ts'
-import {
-  explainAddingToFleet,
-  buildFleetValuesFiles,
-  listFleetSecretFiles,
-  fleetHasSeveralEtcdMembers,
-} from './cluster-files.ts'
+import { explainAddingToFleet, buildFleetValuesFiles, listFleetSecretFiles } from './cluster-files.ts'
+import { fleetHasSeveralEtcdMembers } from './etcd-advice.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -26,74 +23,29 @@ import {
 // Writes the shell script with which Helm or the vCluster CLI installs a fleet: several virtual clusters that
 // share one values file.
 
-// These are references to variables of the script, which the shell expands.
-const name = wordWithShellVariables('$name')
-const namespace = wordWithShellVariables(toFleetNamespace('$name'))
-/**
- * Stops the script if the version is empty, because Helm and the vCluster CLI would then choose a version
- * themselves.
- */
-const version = requiredShellVariable('version')
-const buildValuesOptions = (input: FleetInput) =>
-  buildValuesFileOptions(
-    'values.yaml',
-    ...listFleetSecretFiles(input, '$name').map(wordWithShellVariables),
-    wordWithShellVariables('$file'),
-  )
-
-/** Indents each line that is not empty by two spaces. */
-const indent = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
-
-/**
- * Wraps the `install` command so that embedded etcd starts with 1 member before the others join. The replicas
- * of the StatefulSet show how far an earlier run got, so an interrupted run can continue. If kubectl fails,
- * the script stops: it must not mistake a running cluster for a new one, and reduce it to 1 member.
- */
-function startWithOneEtcdMember(install: string, { chartVersion }: FleetInput): string {
-  const ref = wordWithShellVariables('statefulset/$name')
-  const readReplicas = formatInlineCommand(
-    'kubectl get',
-    ref,
-    ['--namespace', namespace],
-    ['--ignore-not-found'],
-    ['--output', 'jsonpath={.spec.replicas}'],
-  )
-  const wait = formatWaitForMembers(ref, 1, namespace)
-  return `apply() {
-${indent(install)} "$@"
-}
-# Several etcd members that start at the same time may form separate clusters.
-members=$(${readReplicas})
-if [ "\${members:-1}" = 1 ]; then
-${indent(`${formatInlineCommand('apply', buildReplicasOption(chartVersion, 1))}\n${wait}`)}
-fi
-apply`
+/** The release in one run of the loop, as references to variables that the shell expands. */
+const releaseVariables = {
+  name: wordWithShellVariables('$name'),
+  namespace: wordWithShellVariables(toFleetNamespace('$name')),
+  // An empty version stops the script, because Helm and the vCluster CLI would then choose a version
+  // themselves.
+  version: requiredShellVariable('version'),
 }
 
-/**
- * Writes `apply.sh`, which runs the tool for each file in `clusters/`. `file-loops.ts` parses this loop, so
- * keep both in step.
- */
+const firstStageReplicaCount = 1
+
+/** Matches the start of each line that is not empty. */
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
+/** Returns `apply.sh` with the values files that it reads, and the step that runs it. */
 export function writeFleetScript(
-  tool: InstallerScriptCommands,
+  installerCommands: InstallerScriptCommands,
   input: FleetInput,
-  notes: readonly string[],
+  installerNotes: readonly string[],
 ): FleetOutput {
-  const install = tool.formatInstallOrUpgrade({ name, namespace, version }, input, buildValuesOptions(input))
-  const script = `#!/bin/sh
-# Installs or upgrades a virtual cluster for each file in clusters/, in the
-# current kubectl context. It deletes none, and is safe to run again.
-set -eu
-cd "$(dirname "$0")"
-
-for file in clusters/*.yaml; do
-  name=$(basename "$file" .yaml)
-  version=$(sed -n 's/^${chartVersionCommentPrefix}//p' "$file")
-${indent(fleetHasSeveralEtcdMembers(input) ? startWithOneEtcdMember(install, input) : install)}
-done
-`
+  const scriptFile = createFleetFile('apply.sh', formatScript(installerCommands, input), 'shell')
   return {
-    files: [createFleetFile('apply.sh', script, 'shell'), ...buildFleetValuesFiles(input)],
+    files: [scriptFile, ...buildFleetValuesFiles(input)],
     steps: [
       {
         id: 'install',
@@ -102,6 +54,83 @@ done
         commands: [formatCommandText('sh', `${fleetFolder}/apply.sh`)],
       },
     ],
-    notes: [t`To upgrade one virtual cluster, change the version in the first line of its file.`, ...notes],
+    notes: [
+      t`To upgrade one virtual cluster, change the version in the first line of its file.`,
+      ...installerNotes,
+    ],
   }
+}
+
+/**
+ * Formats the script, which runs the installer for each file in `clusters/`.
+ * `src/repositories/upgrades/file-loops.ts` parses this loop, so keep both in step.
+ */
+function formatScript(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  const installCommand = installerCommands.formatInstallOrUpgrade(
+    releaseVariables,
+    input,
+    buildValuesOptions(input),
+  )
+  const installCode = fleetHasSeveralEtcdMembers(input)
+    ? formatTwoStageInstall(installCommand, input)
+    : installCommand
+  return `#!/bin/sh
+# Installs or upgrades a virtual cluster for each file in clusters/, in the
+# current kubectl context. It deletes none, and is safe to run again.
+set -eu
+cd "$(dirname "$0")"
+
+for file in clusters/*.yaml; do
+  name=$(basename "$file" .yaml)
+  version=$(sed -n 's/^${chartVersionCommentPrefix}//p' "$file")
+${indentLines(installCode)}
+done
+`
+}
+
+function buildValuesOptions(input: FleetInput): readonly ShellOption[] {
+  const secretFiles = listFleetSecretFiles(input, '$name').map(wordWithShellVariables)
+  return buildValuesFileOptions('values.yaml', ...secretFiles, wordWithShellVariables('$file'))
+}
+
+/**
+ * Formats shell code that starts embedded etcd with 1 member before the others join. It defines the install
+ * command as the shell function `apply`, and calls that first with 1 replica and then without options.
+ *
+ * The replicas of the StatefulSet show how far an earlier run got, so an interrupted run can continue. If
+ * kubectl fails, the script stops: it must not mistake a running cluster for a new one, and reduce it to 1
+ * member.
+ */
+function formatTwoStageInstall(installCommand: string, { chartVersion }: FleetInput): string {
+  const statefulSet = wordWithShellVariables('statefulset/$name')
+  const printReplicas = formatInlineCommand(
+    'kubectl get',
+    statefulSet,
+    ['--namespace', releaseVariables.namespace],
+    ['--ignore-not-found'],
+    ['--output', 'jsonpath={.spec.replicas}'],
+  )
+  const installFirstMember = formatInlineCommand(
+    'apply',
+    buildReplicasOption(chartVersion, firstStageReplicaCount),
+  )
+  const waitForFirstMember = formatWaitForMembers(
+    statefulSet,
+    firstStageReplicaCount,
+    releaseVariables.namespace,
+  )
+  return `apply() {
+${indentLines(installCommand)} "$@"
+}
+# Several etcd members that start at the same time may form separate clusters.
+members=$(${printReplicas})
+if [ "\${members:-1}" = 1 ]; then
+${indentLines(installFirstMember)}
+${indentLines(waitForFirstMember)}
+fi
+apply`
+}
+
+function indentLines(text: string): string {
+  return text.replaceAll(nonEmptyLineStartPattern, '  ')
 }

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import {
   formatCommandText,
   wordWithShellVariables,
@@ -10,41 +11,60 @@ import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { helmDriverOption, buildValuesFileOptions } from '../shared/commands.ts'
 import { formatProgramInstallScript } from '../shared/get-programs.ts'
 import { actionsSecret, createPrivateFile, secretValuesFile } from '../shared/private-files.ts'
-import { warnOfUnattendedEtcdStart } from './cluster-files.ts'
+import { warnOfUnattendedEtcdStart } from './etcd-advice.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import {
   createFleetFile,
   fleetFolder,
   type FleetInput,
+  type FleetOutput,
+  type FleetStep,
   type FleetWriter,
   secretValuesNamePlaceholder,
   type InstallerScriptCommands,
 } from './writer.ts'
 
 // Writes the GitHub Actions workflow that creates a virtual cluster for each pull request with Helm or the
-// vCluster CLI. In the values, `probe.name` and `secretValuesNamePlaceholder` are placeholders for the name
-// of the virtual cluster.
+// vCluster CLI, and removes it when the pull request is closed.
+
+/**
+ * A values file that the job writes from an environment variable, so that the shell does not interpret its
+ * text.
+ */
+interface TemporaryValuesFile {
+  /** The entry in the `env` of the step. */
+  readonly envEntry: string
+  /** The shell code that prints the values. */
+  readonly printCommand: string
+  readonly filePath: string
+}
 
 /**
  * Only the number of a pull request is used in names and commands. Its author controls the other fields, such
  * as the branch name.
  */
 const nameExpression = 'pr-${{ github.event.pull_request.number }}'
-const release = wordWithShellVariables('$NAME')
-const namespace: ShellOption = ['--namespace', wordWithShellVariables('$NAMESPACE')]
+const nameVariable = wordWithShellVariables('$NAME')
+const namespaceVariable = wordWithShellVariables('$NAMESPACE')
+const namespaceOption: ShellOption = ['--namespace', namespaceVariable]
+
+// These indentations must match the template in `formatWorkflow`.
+const stepIndent = ' '.repeat(6)
+const stepFieldIndent = ' '.repeat(8)
+const fieldContentIndent = ' '.repeat(10)
+const envValueIndent = ' '.repeat(12)
+
+/** Matches a line break before a line that is not empty. */
+const breakBeforeTextPattern = /\n(?=.)/g
+
+/** A GitHub expression that prints the characters with which expressions start. */
+const escapedExpressionStart = "${{ '${{' }}"
 
 /** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
-const trustCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
+const trustedAuthorCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
       github.event.pull_request.user.login != 'dependabot[bot]'`
 
-/**
- * Formats a text as a YAML block scalar (`|`), with each line that is not empty indented. The default fits
- * the `run` of a step.
- */
-const formatYamlBlock = (text: string, indent = 10): string =>
-  `|${`\n${text.trimEnd()}`.replaceAll(/\n(?=.)/g, `\n${' '.repeat(indent)}`)}`
-
-const useHostStep = `- name: Use the host cluster
+const hostKubeconfigStep = `- name: Use the host cluster
         env:
           HOST_KUBECONFIG: \${{ secrets.HOST_KUBECONFIG }}
         run: |
@@ -52,82 +72,67 @@ const useHostStep = `- name: Use the host cluster
           printf '%s\\n' "\${HOST_KUBECONFIG:?}" > "$RUNNER_TEMP/kubeconfig"
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"`
 
-/** GitHub's Ubuntu runners already have kubectl and Helm. */
-const formatCliInstallStep = (version: string): string => `- name: Install the vCluster CLI
-        working-directory: \${{ runner.temp }}
-        run: ${formatYamlBlock(formatProgramInstallScript('linux', ['vcluster'], version))}`
-
-/** A values file that the job writes from a variable, so that the shell does not interpret its text. */
-interface TemporaryValuesFile {
-  /** The entry in the `env` of the step. */
-  readonly env: string
-  /** The shell command that prints the values. */
-  readonly print: string
-  readonly file: string
-}
-
-/** GitHub passes an empty string for a secret that does not exist, so `:?` stops the job in that case. */
-const secretValues: TemporaryValuesFile = {
-  env: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
-  print: `: "\${SECRET_VALUES:?}"\nprintf '%s\\n' "$SECRET_VALUES" | sed "s/${secretValuesNamePlaceholder}/$NAME/g"`,
-  file: '$RUNNER_TEMP/secrets.yaml',
-}
-
-function listNameDependentValues({ getClusterOverrides }: FleetInput): readonly TemporaryValuesFile[] {
-  const values = getClusterOverrides(placeholderRelease.name)
-  if (Object.keys(values).length === 0) return []
-  // GitHub would evaluate `${{` in the user's values, so it is replaced with an expression that prints it.
-  const text = dumpYaml(values).replaceAll('${{', () => "${{ '${{' }}")
-  const envValueIndent = 12
-  const env = `OWN_VALUES: ${formatYamlBlock(replacePlaceholderReleaseName(text, nameExpression), envValueIndent)}`
-  return [{ env, print: `printf '%s' "$OWN_VALUES"`, file: '$RUNNER_TEMP/own.yaml' }]
+/** Returns the function that builds the workflow, its values files and the user's steps for one installer. */
+export function createPullRequestWorkflowWriter(installerCommands: InstallerScriptCommands): FleetWriter {
+  return (input) => ({
+    files: [
+      {
+        name: '.github/workflows/vcluster.yaml',
+        text: formatWorkflow(installerCommands, input),
+        language: 'yaml',
+      },
+      createFleetFile('values.yaml', input.sharedValuesYaml),
+      ...buildSecretValuesFiles(input),
+    ],
+    steps: [buildHostAccessStep(), buildOpenPullRequestStep()],
+    notes: [
+      ...warnOfUnattendedEtcdStart(input),
+      t`The runner must be able to reach the API of the host cluster.`,
+    ],
+  })
 }
 
 /**
- * Returns the YAML for `env` and `run` of the step that writes the temporary values files and installs the
- * release.
+ * Returns the file whose content the user saves as an Actions secret, or no file if there are no secret
+ * values.
  */
-function formatCreateStepFields(tool: InstallerScriptCommands, input: FleetInput): string {
-  const temporaryFiles = [...(input.getSecretValues ? [secretValues] : []), ...listNameDependentValues(input)]
-  const values = buildValuesFileOptions(
-    `${fleetFolder}/values.yaml`,
-    ...temporaryFiles.map(({ file }) => wordWithShellVariables(file)),
-  )
-  const target = {
-    name: release,
-    namespace: wordWithShellVariables('$NAMESPACE'),
-    version: input.chartVersion,
+function buildSecretValuesFiles({ getSecretValues }: FleetInput): FleetOutput['files'] {
+  if (!getSecretValues) return []
+  return [createPrivateFile(secretValuesFile, dumpYaml(getSecretValues(secretValuesNamePlaceholder)))]
+}
+
+function buildHostAccessStep(): FleetStep {
+  return {
+    id: 'access',
+    title: t`Give the workflow access to the host cluster`,
+    note: t`Save a kubeconfig as the Actions secret HOST_KUBECONFIG. Anyone who can push a branch can use it, so choose a host cluster for tests. With that kubeconfig, both commands must print “yes”.`,
+    commands: ['namespaces', 'clusterroles'].map((kind) =>
+      formatCommandText('kubectl auth can-i', 'create', kind),
+    ),
   }
-  const script = [
-    ...temporaryFiles.map(({ print, file }) => `${print} > "${file}"`),
-    tool.formatInstallOrUpgrade(target, input, values),
-  ]
-  const run = `run: ${formatYamlBlock(script.join('\n'))}`
-  if (temporaryFiles.length === 0) return run
-  return `env:
-          ${temporaryFiles.map(({ env }) => env).join('\n          ')}
-        ${run}`
 }
 
-/**
- * Uninstalls the release first, because it has objects outside the namespace. Deleting the namespace then
- * deletes the volume claims.
- */
-const formatRemoveScript = (tool: InstallerScriptCommands): string =>
-  [
-    tool.formatUninstall(release, namespace),
-    formatCommandText('kubectl delete', 'namespace', wordWithShellVariables('$NAMESPACE'), [
-      '--ignore-not-found',
-    ]),
-  ].join('\n')
+function buildOpenPullRequestStep(): FleetStep {
+  return {
+    id: 'see',
+    title: t`Open a pull request`,
+    note: t`Closing the pull request deletes its namespace and volumes. Pull requests from forks get no virtual cluster.`,
+    commands: [formatCommandText('vcluster list', helmDriverOption)],
+  }
+}
 
-function formatWorkflow(tool: InstallerScriptCommands, input: FleetInput): string {
-  const connect = formatCommandText(
+function formatWorkflow(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  const installCliStep = formatInstallCliStep(input.chartVersion)
+  const installCliStepForRemoval = installerCommands.isPreinstalledOnGitHubRunners
+    ? ''
+    : `\n${stepIndent}${installCliStep}`
+  const exampleCommand = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
+  const connectCommand = formatCommandText(
     'vcluster connect',
-    release,
-    namespace,
+    nameVariable,
+    namespaceOption,
     helmDriverOption,
-    commandAfterDoubleDash('kubectl', 'get', 'namespaces'),
+    exampleCommand,
   )
   return `name: Virtual cluster
 on:
@@ -148,7 +153,7 @@ jobs:
   create:
     if: >-
       github.event.action != 'closed' &&
-      ${trustCondition}
+      ${trustedAuthorCondition}
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -157,58 +162,112 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      ${formatCliInstallStep(input.chartVersion)}
-      ${useHostStep}
+      ${installCliStep}
+      ${hostKubeconfigStep}
       - name: Create or upgrade
-        ${formatCreateStepFields(tool, input)}
+        ${formatCreateStepFields(installerCommands, input)}
       # Replace the command after "--" with your deployment and tests.
       - name: Connect
-        run: ${formatYamlBlock(connect)}
+        run: ${formatYamlBlock(connectCommand)}
   remove:
     if: >-
       github.event.action == 'closed' &&
-      ${trustCondition}
+      ${trustedAuthorCondition}
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    steps:${!tool.isPreinstalledOnGitHubRunners ? `\n      ${formatCliInstallStep(input.chartVersion)}` : ''}
-      ${useHostStep}
+    steps:${installCliStepForRemoval}
+      ${hostKubeconfigStep}
       - name: Delete the virtual cluster and its volumes
-        run: ${formatYamlBlock(formatRemoveScript(tool))}
+        run: ${formatYamlBlock(formatRemoveScript(installerCommands))}
 `
 }
 
+/** GitHub's Ubuntu runners already have kubectl and Helm, so only the vCluster CLI is installed. */
+function formatInstallCliStep(version: string): string {
+  const installScript = formatProgramInstallScript('linux', ['vcluster'], version)
+  return `- name: Install the vCluster CLI
+        working-directory: \${{ runner.temp }}
+        run: ${formatYamlBlock(installScript)}`
+}
+
 /**
- * Returns a writer for the workflow, which creates a virtual cluster for each pull request and removes it at
- * the end.
+ * Returns the YAML for `env` and `run` of the step that writes the temporary values files and installs the
+ * release.
  */
-export const createPullRequestWorkflowWriter =
-  (tool: InstallerScriptCommands): FleetWriter =>
-  (input) => ({
-    files: [
-      { name: '.github/workflows/vcluster.yaml', text: formatWorkflow(tool, input), language: 'yaml' },
-      createFleetFile('values.yaml', input.sharedValuesYaml),
-      ...(input.getSecretValues
-        ? [createPrivateFile(secretValuesFile, dumpYaml(input.getSecretValues(secretValuesNamePlaceholder)))]
-        : []),
-    ],
-    steps: [
-      {
-        id: 'access',
-        title: t`Give the workflow access to the host cluster`,
-        note: t`Save a kubeconfig as the Actions secret HOST_KUBECONFIG. Anyone who can push a branch can use it, so choose a host cluster for tests. With that kubeconfig, both commands must print “yes”.`,
-        commands: ['namespaces', 'clusterroles'].map((kind) =>
-          formatCommandText('kubectl auth can-i', 'create', kind),
-        ),
-      },
-      {
-        id: 'see',
-        title: t`Open a pull request`,
-        note: t`Closing the pull request deletes its namespace and volumes. Pull requests from forks get no virtual cluster.`,
-        commands: [formatCommandText('vcluster list', helmDriverOption)],
-      },
-    ],
-    notes: [
-      ...warnOfUnattendedEtcdStart(input),
-      t`The runner must be able to reach the API of the host cluster.`,
-    ],
-  })
+function formatCreateStepFields(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  const temporaryFiles = listTemporaryValuesFiles(input)
+  const writeFileCommands = temporaryFiles.map(
+    ({ printCommand, filePath }) => `${printCommand} > "${filePath}"`,
+  )
+  const valuesFileOptions = buildValuesFileOptions(
+    `${fleetFolder}/values.yaml`,
+    ...temporaryFiles.map(({ filePath }) => wordWithShellVariables(filePath)),
+  )
+  const release = { name: nameVariable, namespace: namespaceVariable, version: input.chartVersion }
+  const installCommand = installerCommands.formatInstallOrUpgrade(release, input, valuesFileOptions)
+  const script = [...writeFileCommands, installCommand].join('\n')
+  const runField = `run: ${formatYamlBlock(script)}`
+  if (temporaryFiles.length === 0) return runField
+  const envLines = temporaryFiles.map(({ envEntry }) => `${fieldContentIndent}${envEntry}`)
+  return ['env:', ...envLines, `${stepFieldIndent}${runField}`].join('\n')
+}
+
+function listTemporaryValuesFiles({
+  getSecretValues,
+  getClusterOverrides,
+}: FleetInput): readonly TemporaryValuesFile[] {
+  const files: TemporaryValuesFile[] = []
+  if (getSecretValues) files.push(buildTemporarySecretsFile())
+  const nameDependentValues = getClusterOverrides(placeholderRelease.name)
+  if (Object.keys(nameDependentValues).length > 0) files.push(buildNameDependentFile(nameDependentValues))
+  return files
+}
+
+/**
+ * The secret values are not part of the workflow, so the job fills in the name of the virtual cluster with
+ * sed.
+ */
+function buildTemporarySecretsFile(): TemporaryValuesFile {
+  // GitHub passes an empty string for a secret that does not exist, and `:?` stops the job in that case.
+  const failIfEmpty = ': "${SECRET_VALUES:?}"'
+  const printValues = String.raw`printf '%s\n' "$SECRET_VALUES"`
+  const fillInName = `sed "s/${secretValuesNamePlaceholder}/$NAME/g"`
+  return {
+    envEntry: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
+    printCommand: `${failIfEmpty}\n${printValues} | ${fillInName}`,
+    filePath: '$RUNNER_TEMP/secrets.yaml',
+  }
+}
+
+/**
+ * The values that contain the name are part of the workflow, so their placeholder name becomes a GitHub
+ * expression.
+ */
+function buildNameDependentFile(valuesWithPlaceholder: JsonObject): TemporaryValuesFile {
+  // GitHub would evaluate a `${{` in the user's values.
+  const escapedYaml = dumpYaml(valuesWithPlaceholder).replaceAll('${{', escapedExpressionStart)
+  const valuesYaml = replacePlaceholderReleaseName(escapedYaml, nameExpression)
+  return {
+    envEntry: `OWN_VALUES: ${formatYamlBlock(valuesYaml, envValueIndent)}`,
+    printCommand: `printf '%s' "$OWN_VALUES"`,
+    filePath: '$RUNNER_TEMP/own.yaml',
+  }
+}
+
+/**
+ * The script uninstalls the release first, because it has objects outside the namespace. Deleting the
+ * namespace then deletes the volume claims.
+ */
+function formatRemoveScript(installerCommands: InstallerScriptCommands): string {
+  const uninstallCommand = installerCommands.formatUninstall(nameVariable, namespaceOption)
+  const deleteNamespaceCommand = formatCommandText('kubectl delete', 'namespace', namespaceVariable, [
+    '--ignore-not-found',
+  ])
+  return `${uninstallCommand}\n${deleteNamespaceCommand}`
+}
+
+/** Formats a text as a YAML block scalar: `|`, followed by the indented lines. Empty lines stay empty. */
+function formatYamlBlock(text: string, indent = fieldContentIndent): string {
+  const unindentedBlock = `|\n${text.trimEnd()}`
+  return unindentedBlock.replaceAll(breakBeforeTextPattern, `\n${indent}`)
+}

@@ -1,114 +1,179 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Fleet } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
-import { joinScriptParts, type Shell } from '../../../text/shell/script.ts'
-import { type ChecklistRow, type InstallStep, createInstallStep } from '../shared/install-step.ts'
+import { joinScriptParts, type Script, type Shell } from '../../../text/shell/script.ts'
+import {
+  type ChecklistRow,
+  type InstallStep,
+  createInstallStep,
+  type Remedy,
+} from '../shared/install-step.ts'
 import { isPrivateFile } from '../shared/private-files.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
-// Turns the install steps of one virtual cluster into those of a fleet (several with shared values). The
-// original steps are written for the placeholder `probe.name`, which this file replaces with the real names.
+// Turns the install steps of one virtual cluster into those of a fleet. A fleet is a group of virtual
+// clusters with shared values: either a list of names, or one for each pull request. The steps of the single
+// cluster are written for the made-up name of `placeholderRelease`, which this file replaces with the real
+// names.
 
-/** The IDs of the steps that the fleet's own steps replace. */
+/** The steps of a single cluster that the fleet's deployment steps replace. */
 const replacedStepIds = new Set(['commit', 'install', 'join'])
 
-/** Repeats the commands of a script for each name. Commands that do not contain the name run once. */
-function repeatForNames(script: InstallStep['script'], names: readonly string[]): InstallStep['script'] {
-  // A line starts a new command unless it is indented, or the previous line ends with a backslash, a
-  // backtick, | or &&.
-  const commands = joinScriptParts(script).split(/(?<![\\`|]|&&)\n(?=\S)/)
-  const namedCommands = names.flatMap((name, index) =>
-    commands
-      .filter((command) => index === 0 || command.includes(placeholderRelease.name))
-      .map((command) => replacePlaceholderReleaseName(command, name)),
-  )
-  // A script has three parts: commands, the text for their standard input, and later commands. All goes into
-  // the first.
-  return { ...script, before: namedCommands.join('\n'), input: '', after: '' }
-}
-
+const waitForPodsStepId = 'see'
 /**
- * Adapts a row of the checklist to all names. Each requirement keeps its one row, however many virtual
- * clusters have it.
+ * The steps that are repeated for all names. The other steps, such as connecting, show only the first name.
  */
-const fillInRowNames = (row: ChecklistRow, names: readonly string[]): ChecklistRow => ({
-  id: replacePlaceholderReleaseName(row.id, 'NAME'),
-  title: replacePlaceholderReleaseName(row.title, 'NAME'),
-  script: repeatForNames(row.script, names),
-  expected: replacePlaceholderReleaseName(row.expected, 'NAME'),
-  isForEach: [row.title, joinScriptParts(row.script)].some((text) => text.includes(placeholderRelease.name)),
-  remedies: row.remedies.map(({ title, alternatives }) => ({
-    title: replacePlaceholderReleaseName(title, 'NAME'),
-    alternatives: alternatives.map(({ note, script }) => ({
-      note: replacePlaceholderReleaseName(note, 'NAME'),
-      // A script with text on its standard input is shown once, unchanged.
-      script: script.input === '' ? repeatForNames(script, names) : script,
-    })),
-  })),
-})
+const repeatedStepIds = new Set(['check', 'prepare', 'licence', waitForPodsStepId, 'deploy'])
 
-/** Adapts a step to all names. Some steps, such as connecting, are shown only for the first name. */
-function fillInStepNames(step: InstallStep, names: readonly string[]): InstallStep {
-  const [firstName = ''] = names
-  // The step `see` is the one that waits for the pods.
-  const isForAll = ['check', 'prepare', 'licence', 'see', 'deploy'].includes(step.id)
-  const note = replacePlaceholderReleaseName(step.note, isForAll ? 'NAME' : firstName)
-  return {
-    ...step,
-    ...(step.id === 'see' && step.result !== '' && { result: t`${step.result}, in each namespace` }),
-    script: repeatForNames(step.script, isForAll ? names : [firstName]),
-    note:
-      isForAll || names.length < 2
-        ? note
-        : `${note} ${t`Connect to the other virtual clusters in the same way.`}`.trim(),
-    ...(step.checklist && { checklist: step.checklist.map((row) => fillInRowNames(row, names)) }),
-  }
-}
-
-/** Nobody is there to prepare the namespace of a pull request, so the user must automate it. */
-function adaptForPullRequests(step: InstallStep): InstallStep {
-  const example = fillInStepNames(step, ['pr-1'])
-  if (step.id === 'check' || !joinScriptParts(step.script).includes(placeholderRelease.name)) return example
-  const warning = t`Every pull request needs these objects in its own namespace, and the generated files do not create them. Automate these commands, shown for pull request 1, or turn off the settings that need them.`
-  return { ...example, note: `${warning} ${example.note}`.trim() }
-}
+/** What the user sees instead of a name in a text that applies to every virtual cluster. */
+const genericName = 'NAME'
+const examplePullRequestName = 'pr-1'
 
 /**
- * Returns the install steps for all virtual clusters of a fleet.
- * @param singleClusterSteps the steps for one release with the name `probe.name`
+ * Matches a line break between two commands. A command continues if the next line is indented, or if its line
+ * ends with `|`, `&&`, a backslash, or PowerShell's backtick.
+ */
+const commandSeparatorPattern = /(?<![\\`|]|&&)\n(?=\S)/
+
+/**
+ * Returns the install steps for all virtual clusters of a fleet. They keep the steps of a single cluster that
+ * come before its deployment. A fleet with names also keeps the later steps.
  */
 export function buildFleetInstallSteps(
   fleet: Fleet,
-  { files, steps }: FleetOutput,
+  output: FleetOutput,
   singleClusterSteps: readonly InstallStep[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const toInstallStep = ({ commands, ...step }: FleetStep): InstallStep =>
-    createInstallStep(step, commands, shell)
-  // `git add` gets the top folder of each file. A path with a leading dot, such as the workflow in `.github`,
-  // stays whole.
-  const committedPaths = files
-    .filter(({ name }) => !isPrivateFile(name))
-    .map(({ name }) => (name.startsWith('.') ? name : (name.split('/')[0] ?? name)))
-  const commit = toInstallStep({
-    id: 'commit',
-    title: t`Add these files to your repository`,
-    note: '',
-    commands: [
-      formatCommandText('git add', ...new Set(committedPaths)),
-      formatCommandText('git commit', ['--message', 'Add virtual clusters']),
-      formatCommandText('git push'),
-    ],
-  })
-  const firstReplacedIndex = singleClusterSteps.findIndex(({ id }) => replacedStepIds.has(id))
-  const stepsOfFleet = [{ ...commit, readsFiles: true }, ...steps.map(toInstallStep)]
-  if (fleet.kind === 'pull-requests')
-    return [...singleClusterSteps.slice(0, firstReplacedIndex).map(adaptForPullRequests), ...stepsOfFleet]
-  const namedSteps = singleClusterSteps.map((step) => fillInStepNames(step, fleet.names))
-  return [
-    ...namedSteps.slice(0, firstReplacedIndex),
-    ...stepsOfFleet,
-    ...namedSteps.slice(firstReplacedIndex).filter(({ id }) => !replacedStepIds.has(id)),
+  const deploymentSteps = [
+    buildCommitStep(output, shell),
+    ...output.steps.map((step) => toInstallStep(step, shell)),
   ]
+  const deploymentIndex = singleClusterSteps.findIndex(({ id }) => replacedStepIds.has(id))
+  const earlierSteps = singleClusterSteps.slice(0, deploymentIndex)
+  if (fleet.kind === 'pull-requests')
+    return [...earlierSteps.map(adaptStepForPullRequests), ...deploymentSteps]
+
+  const laterSteps = singleClusterSteps.slice(deploymentIndex).filter(({ id }) => !replacedStepIds.has(id))
+  const adaptStep = (step: InstallStep): InstallStep => adaptStepForNames(step, fleet.names)
+  return [...earlierSteps.map(adaptStep), ...deploymentSteps, ...laterSteps.map(adaptStep)]
+}
+
+function toInstallStep({ commands, ...fields }: FleetStep, shell: Shell): InstallStep {
+  return createInstallStep(fields, commands, shell)
+}
+
+function buildCommitStep({ files }: FleetOutput, shell: Shell): InstallStep {
+  const committedFiles = files.filter(({ name }) => !isPrivateFile(name))
+  const gitAddPaths = new Set(committedFiles.map(({ name }) => getGitAddPath(name)))
+  const commands = [
+    formatCommandText('git add', ...gitAddPaths),
+    formatCommandText('git commit', ['--message', 'Add virtual clusters']),
+    formatCommandText('git push'),
+  ]
+  const step = createInstallStep(
+    { id: 'commit', title: t`Add these files to your repository`, note: '' },
+    commands,
+    shell,
+  )
+  // The user must save the generated files before this step.
+  return { ...step, readsFiles: true }
+}
+
+/**
+ * `git add` gets the top folder of a file. A folder with a leading dot, such as `.github`, may also contain
+ * the user's other files, so only the file itself is added.
+ */
+function getGitAddPath(filePath: string): string {
+  if (filePath.startsWith('.')) return filePath
+  const [topFolder = filePath] = filePath.split('/')
+  return topFolder
+}
+
+/**
+ * Shows a step for an example pull request. If the step creates objects for that one virtual cluster, it gets
+ * a warning: the user must automate it for all later pull requests.
+ */
+function adaptStepForPullRequests(step: InstallStep): InstallStep {
+  const exampleStep = adaptStepForNames(step, [examplePullRequestName])
+  const createsObjectsPerCluster = step.id !== 'check' && containsPlaceholder(joinScriptParts(step.script))
+  if (!createsObjectsPerCluster) return exampleStep
+  const warning = t`Every pull request needs these objects in its own namespace, and the generated files do not create them. Automate these commands, shown for pull request 1, or turn off the settings that need them.`
+  return { ...exampleStep, note: `${warning} ${exampleStep.note}`.trim() }
+}
+
+function adaptStepForNames(step: InstallStep, names: readonly string[]): InstallStep {
+  const adaptedStep = repeatedStepIds.has(step.id)
+    ? repeatStep(step, names)
+    : showStepForFirstName(step, names)
+  if (!step.checklist) return adaptedStep
+  return { ...adaptedStep, checklist: step.checklist.map((row) => adaptChecklistRow(row, names)) }
+}
+
+function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
+  const expectsPods = step.id === waitForPodsStepId && step.result !== ''
+  return {
+    ...step,
+    result: expectsPods ? t`${step.result}, in each namespace` : step.result,
+    script: repeatScript(step.script, names),
+    note: insertGenericName(step.note),
+  }
+}
+
+function showStepForFirstName(step: InstallStep, names: readonly string[]): InstallStep {
+  const [firstName = '', ...otherNames] = names
+  const script = repeatScript(step.script, [firstName])
+  const note = replacePlaceholderReleaseName(step.note, firstName)
+  if (otherNames.length === 0) return { ...step, script, note }
+  const otherClustersHint = t`Connect to the other virtual clusters in the same way.`
+  return { ...step, script, note: `${note} ${otherClustersHint}`.trim() }
+}
+
+/**
+ * The checklist keeps one row for each requirement, and the script of that row checks all virtual clusters.
+ */
+function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): ChecklistRow {
+  return {
+    id: insertGenericName(row.id),
+    title: insertGenericName(row.title),
+    script: repeatScript(row.script, names),
+    expected: insertGenericName(row.expected),
+    isForEach: containsPlaceholder(row.title) || containsPlaceholder(joinScriptParts(row.script)),
+    remedies: row.remedies.map((remedy) => adaptRemedy(remedy, names)),
+  }
+}
+
+function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
+  const alternatives = remedy.alternatives.map(({ note, script }) => {
+    // A script with text on its standard input is shown once, unchanged.
+    const hasStandardInput = script.input !== ''
+    return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
+  })
+  return { title: insertGenericName(remedy.title), alternatives }
+}
+
+/**
+ * Repeats the commands of a script for each name. A command without the name runs only once, with the first
+ * name.
+ */
+function repeatScript(script: Script, names: readonly string[]): Script {
+  const allCommands = joinScriptParts(script).split(commandSeparatorPattern)
+  const nameDependentCommands = allCommands.filter(containsPlaceholder)
+  const repeatedCommands = names.flatMap((name, index) => {
+    const isFirstName = index === 0
+    const commands = isFirstName ? allCommands : nameDependentCommands
+    return commands.map((command) => replacePlaceholderReleaseName(command, name))
+  })
+  // A script has three parts: the commands `before` a text on standard input, that `input`, and the commands
+  // `after` it. The repeated script is all in the first part.
+  return { ...script, before: repeatedCommands.join('\n'), input: '', after: '' }
+}
+
+function containsPlaceholder(text: string): boolean {
+  return text.includes(placeholderRelease.name)
+}
+
+function insertGenericName(text: string): string {
+  return replacePlaceholderReleaseName(text, genericName)
 }

@@ -23,7 +23,7 @@ export const dataSource = (database: string): JsonObject => ({
 export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}, secrets: JsonObject = {}) {
   const probed = nestedValues({ ...values, ...secrets })
   const config = { ...defaultConfig, overrides: probed }
-  const output = writeFleet(getFleetSupport(target), {
+  const result = writeFleet(getFleetSupport(target), {
     fleet,
     config,
     catalog: { chartVersion: '0.36.1' },
@@ -31,7 +31,8 @@ export function written(target: TargetId, fleet: Fleet, values: JsonObject = {},
     probed,
     secretPaths: Object.keys(secrets).map((path) => path.split('.')),
   })
-  if (typeof output === 'string') throw new Error(output)
+  if (!result.ok) throw new Error(result.message)
+  const { output } = result
   return {
     ...output,
     texts: Object.fromEntries(output.files.map(({ name, text }) => [name, text])),

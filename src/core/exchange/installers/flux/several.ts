@@ -3,7 +3,6 @@ import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { prependFirstMemberNote } from '../fleet/cluster-files.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -16,6 +15,7 @@ import { findOfflineChartFolder } from '../shared/own-registry.ts'
 import { createPrivateFile, secretObjectsFile } from '../shared/private-files.ts'
 import type { TargetFile } from '../shared/target-file.ts'
 import { buildNamespaceObject, formatYamlDocuments } from '../shared/target.ts'
+import { prependFirstMemberNote } from '../fleet/etcd-advice.ts'
 
 // Writes the Flux files for a fleet: several virtual clusters that share one values file.
 

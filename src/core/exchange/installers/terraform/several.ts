@@ -3,12 +3,7 @@ import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { formatCommandText, formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
-import {
-  explainAddingToFleet,
-  buildFleetValuesFiles,
-  listFleetSecretFiles,
-  fleetHasSeveralEtcdMembers,
-} from '../fleet/cluster-files.ts'
+import { explainAddingToFleet, buildFleetValuesFiles, listFleetSecretFiles } from '../fleet/cluster-files.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -24,6 +19,7 @@ import {
   warnOfSecretsInTerraformState,
 } from './files.ts'
 import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
+import { fleetHasSeveralEtcdMembers } from '../fleet/etcd-advice.ts'
 
 // Writes the Terraform files for a fleet: several virtual clusters that share one values file, and have one
 // small file each.

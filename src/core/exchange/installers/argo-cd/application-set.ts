@@ -1,0 +1,105 @@
+import { t } from '../../../../i18n/index.ts'
+import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import {
+  createFleetFile,
+  fleetFolder,
+  type FleetInput,
+  type FleetStep,
+  getFleetRepositoryUrl,
+} from '../fleet/writer.ts'
+import { chartSource } from '../shared/commands.ts'
+import { createPrivateFile, privateFolder } from '../shared/private-files.ts'
+import type { TargetFile } from '../shared/target-file.ts'
+import { buildIgnoreDifferences } from './application.ts'
+import { getArgoChartRepositoryUrl } from './files.ts'
+
+// Builds the parts of an Argo CD ApplicationSet for a fleet, which is a group of virtual clusters with shared
+// values. Both kinds of fleet use them: a list of names, and one virtual cluster for each pull request.
+
+/**
+ * The parts of an Application that differ between the kinds of fleet. Each may contain Go templates, which
+ * the ApplicationSet evaluates.
+ */
+interface ApplicationTemplateParts {
+  readonly releaseName: string
+  readonly chartVersion: string
+  /** The values of one virtual cluster, which override the shared values file. */
+  readonly valuesYaml: string
+  readonly syncPolicy: JsonObject
+  /**
+   * Extra fields for the Git source, such as `path`, so that it supplies manifests as well as the values
+   * file.
+   */
+  readonly gitSourceFields?: JsonObject
+}
+
+/**
+ * An Application has the same name as the namespace of its virtual cluster: `team-a` gives `vcluster-team-a`.
+ */
+export function toFleetApplicationName(releaseName: string): string {
+  return toFleetNamespace(releaseName)
+}
+
+/**
+ * Returns the template from which an ApplicationSet creates its Applications. The first source is the chart,
+ * and the second supplies the shared values file from the default branch. Source: Argo CD manual, "Multiple
+ * Sources".
+ */
+export function buildApplicationTemplate(
+  { fleet, config, sharedValues }: FleetInput,
+  { releaseName, chartVersion, valuesYaml, syncPolicy, gitSourceFields }: ApplicationTemplateParts,
+): JsonObject {
+  const helmSource = {
+    repoURL: getArgoChartRepositoryUrl(config),
+    chart: chartSource.chart,
+    targetRevision: chartVersion,
+    helm: { releaseName, valueFiles: [`$files/${fleetFolder}/values.yaml`], values: valuesYaml },
+  }
+  const gitSource = {
+    repoURL: getFleetRepositoryUrl(fleet),
+    targetRevision: 'HEAD',
+    ref: 'files',
+    ...gitSourceFields,
+  }
+  return {
+    metadata: { name: toFleetApplicationName(releaseName) },
+    spec: {
+      project: 'default',
+      sources: [helmSource, gitSource],
+      destination: { server: 'https://kubernetes.default.svc', namespace: toFleetNamespace(releaseName) },
+      syncPolicy,
+      ...buildIgnoreDifferences(releaseName, sharedValues),
+    },
+  }
+}
+
+export function formatApplicationSet(name: string, spec: JsonObject): string {
+  return dumpYaml({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'ApplicationSet',
+    metadata: { name, namespace: 'argocd' },
+    spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'], ...spec },
+  })
+}
+
+/**
+ * With secret values, the ApplicationSet is a private file: Argo CD cannot read Helm values from a Secret,
+ * but this file is applied by hand, so it can contain them and stay out of Git.
+ */
+export function buildApplicationSetFile(input: FleetInput, text: string): TargetFile {
+  const hasSecretValues = input.getSecretValues !== null
+  if (hasSecretValues) return createPrivateFile(`${privateFolder}/applicationset.yaml`, text)
+  return createFleetFile('applicationset.yaml', text)
+}
+
+export function buildApplyApplicationSetStep(applicationSetFile: TargetFile, note: string): FleetStep {
+  return {
+    id: 'install',
+    title: t`Apply the ApplicationSet`,
+    note,
+    commands: [formatCommandText('kubectl apply', ['--filename', applicationSetFile.name])],
+  }
+}
