@@ -56,7 +56,7 @@ function WorkloadTable({ footprint }: FootprintProps): React.JSX.Element {
 }
 
 function buildWorkloadRow({ kind, name, origin, replicas, pod }: Workload): Row {
-  const isStartedByControlPlane = origin === 'tenant'
+  const isStartedByControlPlane = origin === 'control-plane'
   const formatTimesReplicas = (amountPerPod: number, format: FormatAmount): string =>
     replicas === 1
       ? format(amountPerPod)

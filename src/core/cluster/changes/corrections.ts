@@ -10,8 +10,9 @@ import type { StepName } from './steps.ts'
 import { listChangeEffects } from './effects.ts'
 import { buildKubernetesVersionEdit, copyKubernetesTag } from './kubernetes-upgrade-path.ts'
 import { type RenderedRelease, readReleaseValue } from './rendered-release.ts'
-import { getReleaseDistro, etcdMigrationFlag, getReleaseStore } from './stores.ts'
-import { readEtcdTagWithDigest, readKubernetesTag } from './versions.ts'
+import { etcdMigrationFlag, getReleaseStore } from './stores.ts'
+import { getReleaseDistro } from './distro-effects.ts'
+import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
 // the steps that remedy it. This file turns those steps into corrections: edits of the new values that avoid

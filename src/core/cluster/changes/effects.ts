@@ -6,11 +6,13 @@ import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect
 import { listImmutableFieldEffects } from './fixed-fields.ts'
 import { listServiceChangeEffects } from './service.ts'
 import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
-import { listScalingEffects, listDistroChangeEffects, listStoreChangeEffects } from './stores.ts'
+import { listStoreChangeEffects } from './stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
 import { listHostlessChangeEffects, listDeploymentModeEffects } from './without-host.ts'
 import { listRestartEffects } from './restart-effects.ts'
 import { listSettingEffects } from './setting-effects.ts'
+import { listScalingEffects } from './scaling-effects.ts'
+import { listDistroChangeEffects } from './distro-effects.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other
 // values or another chart (`to`): restarts, rejected changes and data loss.

@@ -3,11 +3,11 @@ import { hasSeenChart } from '../../chart/catalog/seen-releases.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import {
-  dependsOnGuessedHostVersion,
-  followsGuessedHost,
-  readEtcdTag,
   readKubernetesTag,
-} from './versions.ts'
+  readEtcdTag,
+  followsGuessedHost,
+  dependsOnGuessedHostVersion,
+} from './release-versions.ts'
 
 // Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. The
 // `describe…` functions return a list with one sentence, or an empty list if there is nothing to say.

@@ -12,8 +12,10 @@ import { type Upgrade, analyseUpgrade, sumEffects } from './upgrade.ts'
 import { type ValueCorrection, applyValueCorrections } from './corrections.ts'
 import { correctIntermediateKubernetes } from './kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import { getFirstInstalledMinor, listDistroChangeEffects, getReleaseDistro } from './stores.ts'
-import { readEtcdTag, readEtcdTagWithDigest, isEtcdTooOld, readKubernetesTag } from './versions.ts'
+import { getFirstInstalledMinor } from './stores.ts'
+import { isEtcdTooOld } from './versions.ts'
+import { getReleaseDistro, listDistroChangeEffects } from './distro-effects.ts'
+import { readKubernetesTag, readEtcdTagWithDigest, readEtcdTag } from './release-versions.ts'
 
 // vCluster tests only upgrades by one minor version, so going from 0.30 to 0.33 takes intermediate upgrades
 // to 0.31 and 0.32. This file works out the values and effects of each, on the way from the running release

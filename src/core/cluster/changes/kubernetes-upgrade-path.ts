@@ -4,8 +4,8 @@ import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
-import { getReleaseDistro } from './stores.ts'
-import { dependsOnGuessedHostVersion, readKubernetesTag, readKubernetesTagWithDigest } from './versions.ts'
+import { getReleaseDistro } from './distro-effects.ts'
+import { dependsOnGuessedHostVersion, readKubernetesTag, readKubernetesTagWithDigest } from './release-versions.ts'
 import { findShippedImageTag } from '../../chart/catalog/kubernetes-image-tag.ts'
 
 // Kubernetes must be upgraded one minor version at a time. This file plans those upgrades for the Kubernetes

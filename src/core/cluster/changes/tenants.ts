@@ -7,172 +7,245 @@ import type { EffectName } from './effect-kinds.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
-// have in a running virtual cluster. `from` is the running release, and `to` the new one. A section is a
-// dotted path of the values, such as `policies.limitRange`.
+// have in a running virtual cluster. `from` is the running release, and `to` the new one.
 
-/** Whether a change of a section has an effect. */
-type Condition = (from: RenderedRelease, to: RenderedRelease, section: string) => boolean
-
-const isOn = (state: RenderedRelease, section: string): boolean =>
-  read.switchAsString(state.effective, splitDottedPath(`${section}.enabled`)) === 'true'
-
-const turnsOn: Condition = (from, to, section) => !isOn(from, section) && isOn(to, section)
-const turnsOff: Condition = (from, to, section) => turnsOn(to, from, section)
-const isToggled: Condition = (from, to, section) => isOn(from, section) !== isOn(to, section)
-
-const listSpecs = ({ manifests }: RenderedRelease, kind: string): readonly JsonObject[] =>
-  manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [read.object(object, ['spec'])] : []))
-
-/** Returns a condition that holds if the chart renders objects of this kind, and they are new or changed. */
-const rendersChanged =
-  (kind: string): Condition =>
-  (from, to) =>
-    listSpecs(to, kind).length > 0 && !isSameJson(listSpecs(from, kind), listSpecs(to, kind))
-
-/** Whether the new state requires a label or a condition that the old one did not. */
-function narrowsSelector(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  labelsPath: string,
-  conditions?: string,
-): boolean {
-  const before = read.object(from.effective, splitDottedPath(labelsPath))
-  const after = read.object(to.effective, splitDottedPath(labelsPath))
-  if (Object.keys(after).some((key) => !isSameJson(before[key], after[key]))) return true
-  if (conditions === undefined) return false
-  const oldConditions = read.list(from.effective, splitDottedPath(conditions))
-  return read
-    .list(to.effective, splitDottedPath(conditions))
-    .some((condition) => !oldConditions.some((oldCondition) => isSameJson(oldCondition, condition)))
+/** An effect that editing certain sections of the values can have. */
+interface SectionEffect {
+  readonly effectId: EffectName
+  /** The dotted paths of the sections, such as `policies.limitRange`. */
+  readonly sections: readonly string[]
+  readonly isTriggered: (from: RenderedRelease, to: RenderedRelease, section: string) => boolean
 }
-
-/** Whether the sync of a kind of class is turned on, or now selects fewer classes. */
-const limitsClasses: Condition = (from, to, section) =>
-  isOn(to, section) &&
-  (!isOn(from, section) ||
-    narrowsSelector(from, to, `${section}.selector.matchLabels`, `${section}.selector.matchExpressions`))
-
-const nodesSection = 'sync.fromHost.nodes'
-const nodeLabelsPath = `${nodesSection}.selector.labels`
-
-/** Whether only nodes with certain labels are synced. */
-const syncsOnlyLabelledNodes = (state: RenderedRelease): boolean =>
-  isOn(state, nodesSection) &&
-  readReleaseValue(state, `${nodesSection}.selector.all`) !== true &&
-  Object.keys(read.object(state.effective, splitDottedPath(nodeLabelsPath))).length > 0
-
-const joinPaths = (parent: string, ...keys: readonly string[]): readonly string[] =>
-  keys.map((key) => `${parent}.${key}`)
-
-/**
- * The effects of these integrations are unknown: their code is not public, and the manual does not describe
- * them.
- */
-const closedSourceIntegrations = joinPaths(
-  'integrations',
-  'certManager',
-  'externalSecrets',
-  'istio',
-  'kubeVirt',
-)
 
 /**
  * What a changed section does to existing objects, beyond starting or ending their sync. Source:
  * pkg/controllers and pkg/integrations of loft-sh/vcluster 0.36.1; read, not measured.
  * @checked 2026-12-26
  */
-const sectionEffects: readonly (readonly [name: EffectName, when: Condition, sections: readonly string[]])[] =
-  [
-    [
-      'classes-deleted',
-      limitsClasses,
-      joinPaths('sync.fromHost', 'ingressClasses', 'storageClasses', 'runtimeClasses', 'priorityClasses'),
-    ],
-    ['claims-pending', turnsOn, ['sync.toHost.storageClasses']],
-    ['policies-enforced', turnsOn, ['sync.toHost.networkPolicies']],
-    ['policies-enforced', rendersChanged('NetworkPolicy'), ['policies.networkPolicy']],
-    ['metrics-removed', turnsOff, ['integrations.metricsServer']],
-    ['new-pods-only', rendersChanged('ResourceQuota'), ['policies.resourceQuota']],
-    ['new-pods-only', rendersChanged('LimitRange'), ['policies.limitRange']],
-    ['new-pods-only', isToggled, ['sync.toHost.serviceAccounts']],
-    ['not-documented', isToggled, closedSourceIntegrations],
-  ]
+const sectionEffects: readonly SectionEffect[] = [
+  {
+    effectId: 'classes-deleted',
+    sections: listSubsections('sync.fromHost', [
+      'ingressClasses',
+      'storageClasses',
+      'runtimeClasses',
+      'priorityClasses',
+    ]),
+    isTriggered: areClassesNewlyLimited,
+  },
+  { effectId: 'claims-pending', sections: ['sync.toHost.storageClasses'], isTriggered: isTurnedOn },
+  { effectId: 'policies-enforced', sections: ['sync.toHost.networkPolicies'], isTriggered: isTurnedOn },
+  {
+    effectId: 'policies-enforced',
+    sections: ['policies.networkPolicy'],
+    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'NetworkPolicy'),
+  },
+  { effectId: 'metrics-removed', sections: ['integrations.metricsServer'], isTriggered: isTurnedOff },
+  {
+    effectId: 'new-pods-only',
+    sections: ['policies.resourceQuota'],
+    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'ResourceQuota'),
+  },
+  {
+    effectId: 'new-pods-only',
+    sections: ['policies.limitRange'],
+    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'LimitRange'),
+  },
+  { effectId: 'new-pods-only', sections: ['sync.toHost.serviceAccounts'], isTriggered: isToggled },
+  // The effects of these integrations are unknown: their code is not public, and the manual does not describe
+  // them.
+  {
+    effectId: 'not-documented',
+    sections: listSubsections('integrations', ['certManager', 'externalSecrets', 'istio', 'kubeVirt']),
+    isTriggered: isToggled,
+  },
+]
 
-/**
- * Checks whether the user has changed a section. Defaults that differ between chart versions do not count.
- */
-const isEdited = (from: RenderedRelease, to: RenderedRelease, section: string): boolean =>
-  !isSameJson(
-    getAtPath(from.overrides, splitDottedPath(section)),
-    getAtPath(to.overrides, splitDottedPath(section)),
-  ) && supportsSetting(to.catalog, splitDottedPath(section))
-
-function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const paths = joinPaths(nodesSection, 'enabled', 'selector.all').map(splitDottedPath)
-  if (
-    syncsOnlyLabelledNodes(to) &&
-    (!syncsOnlyLabelledNodes(from) || narrowsSelector(from, to, nodeLabelsPath))
-  )
-    return [createEffect('nodes-deleted', paths, { fallbackSectionPath: splitDottedPath(nodeLabelsPath) })]
-  return narrowsSelector(from, to, nodeLabelsPath)
-    ? [createEffect('new-pods-only', [], { fallbackSectionPath: splitDottedPath(nodeLabelsPath) })]
-    : []
-}
-
-/**
- * Services that were replicated from the host cluster are deleted from 0.25. Source: pkg/setup/cleanup.go of
- * loft-sh/vcluster.
- */
-function listReplicationEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const losesCopy = (path: Path): boolean => {
-    const listCopyNames = ({ effective }: RenderedRelease): readonly string[] =>
-      read.objectList(effective, path).map((service) => read.string(service, ['to']))
-    const remainingNames = new Set(listCopyNames(to))
-    return listCopyNames(from).some((name) => !remainingNames.has(name))
-  }
-  const fromHostPath = splitDottedPath('networking.replicateServices.fromHost')
-  const toHostPath = splitDottedPath('networking.replicateServices.toHost')
-  const fromHostEffect = getChartMinorNumber(to) >= 25 ? 'services-deleted' : 'imports-left-in-tenant'
-  return [
-    ...(losesCopy(fromHostPath) ? [createEffect(fromHostEffect, [fromHostPath])] : []),
-    ...(losesCopy(toHostPath)
-      ? [createEffect('copies-left-on-host', [toHostPath], { remedySteps: [] })]
-      : []),
-  ]
-}
-
-function listSleepModeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const [before, after] = [findSleepSection(from.effective), findSleepSection(to.effective)]
-  // Only turning sleep mode on or off is reported: the section then exists on one side only.
-  const section = before && after ? undefined : (before ?? after)
-  return section
-    ? [createEffect('not-documented', [], { fallbackSectionPath: splitDottedPath(section) })]
-    : []
-}
-
+const nodesSection = 'sync.fromHost.nodes'
+const nodeLabelsPath = splitDottedPath(`${nodesSection}.selector.labels`)
 const podSecurityPath = splitDottedPath('policies.podSecurityStandard')
+const podSecurityLevelsStrictestLast = ['baseline', 'restricted']
 
-/** Higher is stricter: 1 for `restricted`, 0 for `baseline`, and -1 for anything else. */
-const rankPodSecurity = (state: RenderedRelease): number =>
-  ['baseline', 'restricted'].indexOf(read.string(state.effective, podSecurityPath))
+/**
+ * From this chart minor on, vCluster deletes its copy of a host Service that is no longer replicated. Source:
+ * pkg/setup/cleanup.go of loft-sh/vcluster.
+ */
+const firstMinorDeletingServiceCopies = 25
 
 /**
  * Lists the effects of changing which resources of the host cluster tenants may use, and their limits there.
  */
-export const listTenantEffects = (from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] => [
-  ...sectionEffects.flatMap(([name, applies, sections]) =>
-    sections
-      .filter((section) => isEdited(from, to, section) && applies(from, to, section))
-      .map((section) =>
-        createEffect(name, [splitDottedPath(`${section}.enabled`)], {
-          fallbackSectionPath: splitDottedPath(section),
-        }),
-      ),
-  ),
-  ...(rankPodSecurity(to) > rankPodSecurity(from)
-    ? [createEffect('pods-not-synced', [podSecurityPath])]
-    : []),
-  ...listNodeSelectorEffects(from, to),
-  ...listReplicationEffects(from, to),
-  ...listSleepModeEffects(from, to),
-]
+export function listTenantEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  return [
+    ...listSectionEffects(from, to),
+    ...listPodSecurityEffects(from, to),
+    ...listNodeSelectorEffects(from, to),
+    ...listServiceReplicationEffects(from, to),
+    ...listSleepModeEffects(from, to),
+  ]
+}
+
+function listSubsections(parentSection: string, keys: readonly string[]): readonly string[] {
+  return keys.map((key) => `${parentSection}.${key}`)
+}
+
+function listSectionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const effects: ChangeEffect[] = []
+  for (const { effectId, sections, isTriggered } of sectionEffects) {
+    for (const section of sections) {
+      const sectionPath = splitDottedPath(section)
+      if (isSectionEdited(from, to, sectionPath) && isTriggered(from, to, section)) {
+        const enabledPath = splitDottedPath(`${section}.enabled`)
+        effects.push(createEffect(effectId, [enabledPath], { fallbackSectionPath: sectionPath }))
+      }
+    }
+  }
+  return effects
+}
+
+/**
+ * Checks whether the user has changed a section that the new chart supports. Defaults that differ between
+ * chart versions do not count.
+ */
+function isSectionEdited(from: RenderedRelease, to: RenderedRelease, sectionPath: Path): boolean {
+  const isUnchanged = isSameJson(getAtPath(from.overrides, sectionPath), getAtPath(to.overrides, sectionPath))
+  return !isUnchanged && supportsSetting(to.catalog, sectionPath)
+}
+
+/** `enabled` may be a boolean or a string, and `auto` does not count. */
+function isEnabled(release: RenderedRelease, section: string): boolean {
+  return read.switchAsString(release.effective, splitDottedPath(`${section}.enabled`)) === 'true'
+}
+
+function isTurnedOn(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
+  return !isEnabled(from, section) && isEnabled(to, section)
+}
+
+function isTurnedOff(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
+  return isEnabled(from, section) && !isEnabled(to, section)
+}
+
+function isToggled(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
+  return isEnabled(from, section) !== isEnabled(to, section)
+}
+
+/** Checks whether the new release renders objects of a kind, with other specs than the running release. */
+function hasNewOrChangedObjects(from: RenderedRelease, to: RenderedRelease, kind: string): boolean {
+  const newSpecs = listRenderedSpecs(to, kind)
+  return newSpecs.length > 0 && !isSameJson(listRenderedSpecs(from, kind), newSpecs)
+}
+
+function listRenderedSpecs({ manifests }: RenderedRelease, kind: string): readonly JsonObject[] {
+  return manifests
+    .filter(({ object }) => object?.['kind'] === kind)
+    .map(({ object }) => read.object(object, ['spec']))
+}
+
+/**
+ * Checks whether the sync of a kind of class, such as storage classes, is turned on or now selects fewer
+ * classes.
+ */
+function areClassesNewlyLimited(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
+  if (!isEnabled(to, section)) return false
+  if (!isEnabled(from, section)) return true
+  return (
+    hasNewRequiredLabel(from, to, splitDottedPath(`${section}.selector.matchLabels`)) ||
+    hasNewRequiredExpression(from, to, splitDottedPath(`${section}.selector.matchExpressions`))
+  )
+}
+
+function hasNewRequiredLabel(from: RenderedRelease, to: RenderedRelease, labelsPath: Path): boolean {
+  const oldLabels = read.object(from.effective, labelsPath)
+  const newLabels = read.object(to.effective, labelsPath)
+  return Object.keys(newLabels).some((key) => !isSameJson(oldLabels[key], newLabels[key]))
+}
+
+function hasNewRequiredExpression(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  expressionsPath: Path,
+): boolean {
+  const oldExpressions = read.list(from.effective, expressionsPath)
+  const newExpressions = read.list(to.effective, expressionsPath)
+  return newExpressions.some(
+    (newExpression) => !oldExpressions.some((oldExpression) => isSameJson(oldExpression, newExpression)),
+  )
+}
+
+/** Reports a stricter Pod Security level. */
+function listPodSecurityEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const isStricter = rankPodSecurityLevel(to) > rankPodSecurityLevel(from)
+  return isStricter ? [createEffect('pods-not-synced', [podSecurityPath])] : []
+}
+
+/** A stricter level has a higher rank. A level that is not in the list has the lowest rank, -1. */
+function rankPodSecurityLevel(release: RenderedRelease): number {
+  return podSecurityLevelsStrictestLast.indexOf(read.string(release.effective, podSecurityPath))
+}
+
+/**
+ * A narrower node selector removes nodes from the virtual cluster if only the selected nodes are synced.
+ * Otherwise it affects only new pods.
+ */
+function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const isSelectorNarrower = hasNewRequiredLabel(from, to, nodeLabelsPath)
+  const areFewerNodesSynced =
+    areOnlyLabelledNodesSynced(to) && (isSelectorNarrower || !areOnlyLabelledNodesSynced(from))
+  if (areFewerNodesSynced) {
+    const switchPaths = listSubsections(nodesSection, ['enabled', 'selector.all']).map(splitDottedPath)
+    return [createEffect('nodes-deleted', switchPaths, { fallbackSectionPath: nodeLabelsPath })]
+  }
+  return isSelectorNarrower ? [createWholeSectionEffect('new-pods-only', nodeLabelsPath)] : []
+}
+
+function areOnlyLabelledNodesSynced(release: RenderedRelease): boolean {
+  if (!isEnabled(release, nodesSection)) return false
+  const areAllNodesSynced = readReleaseValue(release, `${nodesSection}.selector.all`) === true
+  return !areAllNodesSynced && Object.keys(read.object(release.effective, nodeLabelsPath)).length > 0
+}
+
+/**
+ * Creates an effect that no single setting causes, so that the user must revert a whole section to avoid it.
+ */
+function createWholeSectionEffect(effectId: EffectName, sectionPath: Path): ChangeEffect {
+  return createEffect(effectId, [], { fallbackSectionPath: sectionPath })
+}
+
+/**
+ * Reports what happens to the copies of Services that are no longer replicated from or to the host cluster.
+ */
+function listServiceReplicationEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const effects: ChangeEffect[] = []
+  const fromHostPath = splitDottedPath('networking.replicateServices.fromHost')
+  if (isAnyServiceCopyDropped(from, to, fromHostPath)) {
+    const areCopiesDeleted = getChartMinorNumber(to) >= firstMinorDeletingServiceCopies
+    effects.push(
+      createEffect(areCopiesDeleted ? 'services-deleted' : 'imports-left-in-tenant', [fromHostPath]),
+    )
+  }
+  const toHostPath = splitDottedPath('networking.replicateServices.toHost')
+  if (isAnyServiceCopyDropped(from, to, toHostPath)) {
+    // The empty list turns off the remedy steps that this effect has by default.
+    effects.push(createEffect('copies-left-on-host', [toHostPath], { remedySteps: [] }))
+  }
+  return effects
+}
+
+function isAnyServiceCopyDropped(from: RenderedRelease, to: RenderedRelease, servicesPath: Path): boolean {
+  const remainingCopyNames = new Set(listServiceCopyNames(to, servicesPath))
+  return listServiceCopyNames(from, servicesPath).some((name) => !remainingCopyNames.has(name))
+}
+
+function listServiceCopyNames({ effective }: RenderedRelease, servicesPath: Path): readonly string[] {
+  return read.objectList(effective, servicesPath).map((service) => read.string(service, ['to']))
+}
+
+/** Reports that sleep mode is turned on or off. Other changes of its settings are not reported. */
+function listSleepModeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const oldSleepSection = findSleepSection(from.effective)
+  const newSleepSection = findSleepSection(to.effective)
+  if (oldSleepSection && newSleepSection) return []
+  const toggledSection = oldSleepSection ?? newSleepSection
+  if (!toggledSection) return []
+  return [createWholeSectionEffect('not-documented', splitDottedPath(toggledSection))]
+}

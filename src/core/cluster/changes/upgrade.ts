@@ -5,66 +5,33 @@ import type { EffectName } from './effect-kinds.ts'
 import { listChangeEffects, sortEffectsWorstFirst } from './effects.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 
-/** One upgrade of a plan: from one state of the release to the next. */
+// Analyses the upgrades in an upgrade plan: what each one does to the running virtual cluster, what they do
+// together, and whether they can be rolled back.
+
+/** One upgrade of a plan, from the running release to the next one. */
 export interface Upgrade {
   readonly from: RenderedRelease
   readonly to: RenderedRelease
   readonly effects: readonly ChangeEffect[]
 }
 
-/**
- * Turns the warning about etcd 3.6 into a note. No chart has a later etcd 3.5 than 3.5.25, and vCluster's
- * manual goes to 3.6 from there.
- */
-const softenEtcdWarning = (change: ChangeEffect): ChangeEffect =>
-  change.name === 'etcd-too-old-for-36' && change.severity !== 'error'
-    ? createEffect('etcd-minor', change.paths, { affectedComponent: 'etcd' })
-    : change
-
-/** Lists the effects of one upgrade. `invalidPaths` are the new settings that the rules report as errors. */
-export const analyseUpgrade = (
-  from: RenderedRelease,
-  to: RenderedRelease,
-  invalidPaths: readonly Path[] = [],
-): Upgrade => ({
-  from,
-  to,
-  effects: listChangeEffects(from, to, invalidPaths).map(softenEtcdWarning),
-})
-
-/**
- * Combines the effects of several upgrades in a row, without duplicates. If the last chart rejects its
- * values, that is the only effect.
- */
-export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
-  const last = upgrades.at(-1)
-  if (!last || upgrades.length === 1 || last.to.helmRejections.length > 0) return last?.effects ?? []
-  const allEffects = upgrades.flatMap(({ effects }) => effects).toSorted(compareSeverity)
-  const kubernetesUpgradeCount = allEffects.filter((change) => change.name === 'kubernetes-minor').length
-  const uniqueEffects = new Map<string, ChangeEffect>()
-  for (const change of allEffects) {
-    if (change.name === 'no-restart') continue
-    // Several Kubernetes upgrades are shown as one path from the first version to the last instead.
-    if (change.name === 'kubernetes-minor' && kubernetesUpgradeCount > 1) continue
-    const key = JSON.stringify([change.name, change.affectedComponent, change.paths])
-    if (!uniqueEffects.has(key)) uniqueEffects.set(key, change)
-  }
-  return sortEffectsWorstFirst([...uniqueEffects.values()])
-}
-
-/** How to undo an upgrade. */
+/** What it takes to roll an upgrade back. */
 export interface WayBack {
   /**
-   * `roll-back`: the previous chart and values. `restore`: those and the previous data. `reinstall`: only in
-   * a new virtual cluster.
+   * - `roll-back`: Installing the previous chart and values is enough.
+   * - `restore`: The previous data must be restored, too.
+   * - `reinstall`: The previous chart and values work only in a new virtual cluster.
    */
   readonly kind: 'roll-back' | 'restore' | 'reinstall'
-  /** What a rollback alone would break or delete. */
+  /** What installing the previous chart and values alone would break or delete. */
   readonly effects: readonly ChangeEffect[]
 }
 
-/** The control plane remembers its store and distribution, whatever data is restored. */
-const irreversibleEffects: ReadonlySet<EffectName> = new Set([
+/**
+ * The effects of selecting another store or distribution, whether or not vCluster rejects that. Restoring the
+ * data does not help, because the control plane remembers its store and distribution.
+ */
+const irreversibleEffectIds: ReadonlySet<EffectName> = new Set([
   'store-refused',
   'store-unchecked',
   'store-perhaps-unchecked',
@@ -72,11 +39,77 @@ const irreversibleEffects: ReadonlySet<EffectName> = new Set([
   'distro-unchecked',
 ])
 
-/** Works out how an upgrade can be undone, by analysing the reverse change. */
+/** Lists the effects of one upgrade. `invalidPaths` are the new settings that the rules report as errors. */
+export function analyseUpgrade(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  invalidPaths: readonly Path[] = [],
+): Upgrade {
+  const effects = listChangeEffects(from, to, invalidPaths).map(turnEtcdWarningIntoNote)
+  return { from, to, effects }
+}
+
+/**
+ * etcd recommends a certain 3.5 patch release before an upgrade to 3.6, and an older but safe one causes a
+ * warning. An upgrade plan cannot avoid that warning, because the charts go no further than 3.5.25.
+ * vCluster's manual also upgrades from 3.5.25 to 3.6, so a note is enough.
+ */
+function turnEtcdWarningIntoNote(effect: ChangeEffect): ChangeEffect {
+  const isEtcdPatchWarning = effect.name === 'etcd-too-old-for-36' && effect.severity !== 'error'
+  return isEtcdPatchWarning ? createEffect('etcd-minor', effect.paths, { affectedComponent: 'etcd' }) : effect
+}
+
+/**
+ * Combines the effects of several upgrades in a row, without duplicates. If Helm rejects the values of the
+ * last upgrade, only the effects of that upgrade are returned.
+ */
+export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
+  const lastUpgrade = upgrades.at(-1)
+  if (!lastUpgrade) return []
+  if (upgrades.length === 1) return lastUpgrade.effects
+  const isRejectedByHelm = lastUpgrade.to.helmRejections.length > 0
+  if (isRejectedByHelm) return lastUpgrade.effects
+
+  const allEffects = upgrades.flatMap(({ effects }) => effects)
+  const relevantEffects = dropEffectsOfSingleUpgrades(allEffects)
+  return sortEffectsWorstFirst(keepMostSevereOfDuplicates(relevantEffects))
+}
+
+/**
+ * Drops the effects that describe one upgrade, but not the whole series: that nothing restarts, and that
+ * Kubernetes goes up by one minor version if it does so several times. The plan shows the whole range of
+ * Kubernetes versions separately.
+ */
+function dropEffectsOfSingleUpgrades(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
+  const droppedEffectIds = new Set<EffectName>(['no-restart'])
+  const kubernetesUpgradeCount = effects.filter((effect) => effect.name === 'kubernetes-minor').length
+  if (kubernetesUpgradeCount > 1) droppedEffectIds.add('kubernetes-minor')
+  return effects.filter((effect) => !droppedEffectIds.has(effect.name))
+}
+
+function keepMostSevereOfDuplicates(effects: readonly ChangeEffect[]): ChangeEffect[] {
+  const effectsByIdentity = new Map<string, ChangeEffect>()
+  const effectsMostSevereFirst = effects.toSorted(compareSeverity)
+  for (const effect of effectsMostSevereFirst) {
+    const identity = JSON.stringify([effect.name, effect.affectedComponent, effect.paths])
+    if (!effectsByIdentity.has(identity)) effectsByIdentity.set(identity, effect)
+  }
+  return [...effectsByIdentity.values()]
+}
+
+/** Works out how an upgrade can be rolled back, by analysing the reverse change. */
 export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): WayBack {
-  const effects = listChangeEffects(to, from).filter(
-    (change) => irreversibleEffects.has(change.name) || getEffectGroup(change.name) === 'take-back',
-  )
-  if (effects.some((change) => irreversibleEffects.has(change.name))) return { kind: 'reinstall', effects }
-  return { kind: effects.some(({ severity }) => severity === 'error') ? 'restore' : 'roll-back', effects }
+  const reverseEffects = listChangeEffects(to, from)
+  const effects = reverseEffects.filter((effect) => isIrreversible(effect) || isAcceptedButDamaging(effect))
+  if (effects.some(isIrreversible)) return { kind: 'reinstall', effects }
+  const mustRestoreData = effects.some(({ severity }) => severity === 'error')
+  return { kind: mustRestoreData ? 'restore' : 'roll-back', effects }
+}
+
+function isIrreversible(effect: ChangeEffect): boolean {
+  return irreversibleEffectIds.has(effect.name)
+}
+
+function isAcceptedButDamaging(effect: ChangeEffect): boolean {
+  return getEffectGroup(effect.name) === 'take-back'
 }

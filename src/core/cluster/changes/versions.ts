@@ -1,10 +1,9 @@
-import { findImageByContainerNames } from '../topology/workloads.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
+import { countKubernetesMinorSteps, parseMinorAndPatch, readEtcdTag } from './release-versions.ts'
 import {
   isSettingChanged,
   getChartMinorNumber,
-  findReleaseObjects,
   type RenderedRelease,
   readReleaseValue,
 } from './rendered-release.ts'
@@ -13,192 +12,151 @@ import { getReleaseStore } from './stores.ts'
 // Lists what happens to a running virtual cluster when the version of its chart, Kubernetes, etcd or CoreDNS
 // changes. `from` is the running release, and `to` the new one.
 
-interface Version {
-  readonly minor: number
-  readonly patch: number
+const etcdImagePath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image')
+
+/** What etcd 3.5 must run before an upgrade to 3.6. Source: the guide to upgrades to 3.6 on etcd.io. */
+const etcd35 = {
+  minor: 5,
+  /** With an older patch release, removed members reappear after the upgrade. */
+  minSafePatch: 24,
+  recommendedPatch: 26,
 }
 
-/** Reads `v1.35.2`, `3.5.25-0` or `image:v1.35.2`. The major version is ignored. */
-const parseVersion = (text: string): Version | null => {
-  const match = /(?:^|:)v?\d+\.(\d+)\.(\d+)/.exec(text)
-  return match ? { minor: Number(match[1]), patch: Number(match[2]) } : null
-}
+const firstChartMinorWithEtcd36 = 29
 
 /**
- * The names of the init container with the Kubernetes image: `kubernetes` since 0.25, `kube-apiserver`
- * before, and `vcluster` for k3s and k0s.
+ * The label of the CoreDNS Deployment changed in this chart minor, so an upgrade to it recreates the
+ * Deployment.
  */
-const kubernetesInitContainers = ['kubernetes', 'kube-apiserver', 'vcluster']
+const firstChartMinorWithNewDnsLabel = 22
 
-const apiServerTagPath = 'controlPlane.distro.k8s.apiServer.image.tag'
-
-/**
- * Whether the virtual cluster uses the Kubernetes version of the host: in 0.21 to 0.24, unless a version is
- * set. Source: chart/templates/_init-containers.tpl of loft-sh/vcluster.
- */
-function usesHostKubernetesVersion(state: RenderedRelease): boolean {
-  const minor = getChartMinorNumber(state)
-  const image = findImageByContainerNames(findReleaseObjects(state).controlPlane, ['kube-apiserver'])
-  const canFollowHost = minor >= 21 && minor <= 24 && image !== ''
-  if (!canFollowHost || readReleaseValue(state, 'controlPlane.distro.k8s.version')) return false
-  const defaultTag = read.string(state.catalog.defaults, splitDottedPath(apiServerTagPath))
-  return readReleaseValue(state, apiServerTagPath) === defaultTag
-}
-
-/** Returns `3.6.4-0` for `registry:5000/etcd:3.6.4-0@sha256:…`, or '' if the image has no tag. */
-const readImageTag = (image: string): string => /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? ''
-
-const findKubernetesImage = (state: RenderedRelease): string =>
-  findImageByContainerNames(findReleaseObjects(state).controlPlane, kubernetesInitContainers)
-
-const findEtcdImage = (state: RenderedRelease): string =>
-  findImageByContainerNames(findReleaseObjects(state).etcd, ['etcd'])
-
-/** The tag of the Kubernetes image, `v1.35.0`; empty if the image has none. */
-export const readKubernetesTag = (state: RenderedRelease): string => readImageTag(findKubernetesImage(state))
-
-/** The tag of deployed etcd, `3.6.4-0`; empty without it. */
-export const readEtcdTag = (state: RenderedRelease): string => readImageTag(findEtcdImage(state))
-
-/** Returns `3.6.4-0@sha256:…` for `registry:5000/etcd:3.6.4-0@sha256:…`. The digest is optional. */
-const readTagWithDigest = (image: string): string => readImageTag(image) + (/@.*$/.exec(image)?.[0] ?? '')
-
-/** The tag of the Kubernetes image with its digest, if it has one. This is what keeps exactly that image. */
-export const readKubernetesTagWithDigest = (state: RenderedRelease): string =>
-  readTagWithDigest(findKubernetesImage(state))
-
-/** The tag of deployed etcd with its digest, if it has one. */
-export const readEtcdTagWithDigest = (state: RenderedRelease): string =>
-  readTagWithDigest(findEtcdImage(state))
-
-/** Whether the release uses the Kubernetes version of the host, which the user has not set. */
-export const followsGuessedHost = (state: RenderedRelease): boolean =>
-  state.isKubeVersionAssumed === true && usesHostKubernetesVersion(state)
-
-/** Whether the Kubernetes change depends on the version of the host, which the user has not set. */
-export const dependsOnGuessedHostVersion = (from: RenderedRelease, to: RenderedRelease): boolean =>
-  from.isKubeVersionAssumed === true && usesHostKubernetesVersion(from) !== usesHostKubernetesVersion(to)
+const corednsSection = 'controlPlane.coredns'
 
 /**
- * Returns the Kubernetes version of a release. If it is only a guess of the host's version, and the other
- * release does not follow the host, the chart default is used instead.
- */
-function readComparableVersion(release: RenderedRelease, otherRelease: RenderedRelease): Version | null {
-  const isGuessed = followsGuessedHost(release) && !usesHostKubernetesVersion(otherRelease)
-  return parseVersion(
-    isGuessed
-      ? read.string(release.catalog.defaults, splitDottedPath(apiServerTagPath))
-      : readKubernetesTag(release),
-  )
-}
-
-/** By how many minor versions Kubernetes is upgraded; 0 if the images do not tell. */
-function countKubernetesMinorSteps(from: RenderedRelease, to: RenderedRelease): number {
-  const before = readComparableVersion(from, to)
-  const after = readComparableVersion(to, from)
-  return before && after ? after.minor - before.minor : 0
-}
-
-/** Warns if the change skips minor versions of the chart. */
-export const listSkippedMinorEffects = (
-  from: RenderedRelease,
-  to: RenderedRelease,
-): readonly ChangeEffect[] =>
-  getChartMinorNumber(to) - getChartMinorNumber(from) > 1 && to.helmRejections.length === 0
-    ? [createEffect('minors-skipped')]
-    : []
-
-/**
- * Effects of changing the chart or Kubernetes version. Sources: vcluster-docs
+ * Lists the effects of another version of the chart, Kubernetes or etcd. Sources: vcluster-docs
  * manage/upgrade/upgrade-version.mdx; the version skew policy of Kubernetes.
  */
 export function listVersionChangeEffects(
   from: RenderedRelease,
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const kubernetesSteps = countKubernetesMinorSteps(from, to)
-  const distroPaths = [splitDottedPath('controlPlane.distro')]
   const effects = [...listSkippedMinorEffects(from, to)]
   if (getChartMinorNumber(to) < getChartMinorNumber(from)) effects.push(createEffect('downgrade'))
-  if (kubernetesSteps > 1) effects.push(createEffect('kubernetes-skips', distroPaths))
-  if (kubernetesSteps < 0) effects.push(createEffect('kubernetes-back', distroPaths))
-  if (kubernetesSteps === 1) effects.push(createEffect('kubernetes-minor', distroPaths))
-  // Source: vcluster-docs deploy/worker-nodes/private-nodes/manage.mdx.
-  if (kubernetesSteps > 0 && readReleaseValue(to, 'privateNodes.enabled') === true) {
-    const isAutoUpgradeOff = readReleaseValue(to, 'privateNodes.autoUpgrade.enabled') === false
-    effects.push(createEffect(isAutoUpgradeOff ? 'nodes-stay' : 'nodes-upgraded'))
-  }
-  return [...effects, ...listEtcdVersionEffects(from, to)]
+  return [...effects, ...listKubernetesVersionEffects(from, to), ...listEtcdVersionEffects(from, to)]
 }
 
-const etcdImagePaths = [splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image')]
+/**
+ * Warns if the change skips minor versions of the chart. If Helm rejects the new values, no upgrade takes
+ * place, so there is no warning.
+ */
+export function listSkippedMinorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const areMinorsSkipped = getChartMinorNumber(to) - getChartMinorNumber(from) > 1
+  const isAcceptedByHelm = to.helmRejections.length === 0
+  return areMinorsSkipped && isAcceptedByHelm ? [createEffect('minors-skipped')] : []
+}
+
+function listKubernetesVersionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const minorStepCount = countKubernetesMinorSteps(from, to)
+  if (minorStepCount === 0) return []
+  const distroPaths = [splitDottedPath('controlPlane.distro')]
+  const isDowngrade = minorStepCount < 0
+  if (isDowngrade) return [createEffect('kubernetes-back', distroPaths)]
+  const areMinorsSkipped = minorStepCount > 1
+  const upgradeEffect = createEffect(areMinorsSkipped ? 'kubernetes-skips' : 'kubernetes-minor', distroPaths)
+  return [upgradeEffect, ...listPrivateNodeUpgradeEffects(to)]
+}
 
 /**
- * Patch releases of etcd 3.5 from which to go to 3.6: the oldest safe one, and the one that etcd recommends.
+ * Says whether private nodes follow an upgrade of Kubernetes. Source: vcluster-docs
+ * deploy/worker-nodes/private-nodes/manage.mdx.
  */
-const minSafeEtcdPatch = 24
-const recommendedEtcdPatch = 26
-const firstChartMinorWithEtcd36 = 29
+function listPrivateNodeUpgradeEffects(to: RenderedRelease): readonly ChangeEffect[] {
+  if (readReleaseValue(to, 'privateNodes.enabled') !== true) return []
+  const doNodesKeepOldVersion = readReleaseValue(to, 'privateNodes.autoUpgrade.enabled') === false
+  return [createEffect(doNodesKeepOldVersion ? 'nodes-stay' : 'nodes-upgraded')]
+}
 
 /**
- * An older etcd cannot read newer data unless the downgrade was enabled before, and 3.6 requires a late 3.5
- * release first. Sources: etcd.io upgrades to 3.6 (3.5.26 or later; before 3.5.24, removed members reappear);
- * vcluster-docs safely-upgrade-etcd.mdx for embedded etcd, which got 3.5.25 in the same patch releases as the
- * default image of deployed etcd.
+ * Checks whether etcd 3.6 may not start after this upgrade, because a later patch release of 3.5 must come
+ * first.
  */
+export function isEtcdTooOld(from: RenderedRelease, to: RenderedRelease): boolean {
+  return listEtcdVersionEffects(from, to).some(
+    (effect) => effect.name === 'etcd-too-old-for-36' && effect.severity === 'error',
+  )
+}
+
 function listEtcdVersionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const [oldStore, newStore] = [getReleaseStore(from), getReleaseStore(to)]
-  if (oldStore === 'embedded-etcd' && newStore === 'embedded-etcd') {
-    const embeddedVersion = parseVersion(
-      read.string(from.catalog.defaults, [...etcdImagePaths.flat(), 'tag']),
-    )
-    return embeddedVersion?.minor === 5 &&
-      embeddedVersion.patch < minSafeEtcdPatch &&
-      getChartMinorNumber(to) >= firstChartMinorWithEtcd36
-      ? [createEffect('etcd-too-old-for-36')]
-      : []
-  }
-  const [before, after] = [from, to].map((state) => parseVersion(readEtcdTag(state)))
-  if (!before || !after) return []
-  const part = 'etcd'
-  if (after.minor < before.minor)
-    return [createEffect('etcd-back', etcdImagePaths, { affectedComponent: part })]
-  if (after.minor > before.minor + 1)
-    return [createEffect('etcd-skips', etcdImagePaths, { affectedComponent: part })]
-  const leavesEtcd35 = before.minor === 5 && after.minor > 5
-  if (!leavesEtcd35 || before.patch >= recommendedEtcdPatch) return []
-  const severity = before.patch < minSafeEtcdPatch ? 'error' : 'warning'
-  return [createEffect('etcd-too-old-for-36', etcdImagePaths, { affectedComponent: part, severity })]
+  const isEmbeddedEtcdKept =
+    getReleaseStore(from) === 'embedded-etcd' && getReleaseStore(to) === 'embedded-etcd'
+  return isEmbeddedEtcdKept ? listEmbeddedEtcdEffects(from, to) : listDeployedEtcdEffects(from, to)
 }
 
-/** Whether etcd may not start after this upgrade, because a late 3.5 release must come first. */
-export const isEtcdTooOld = (from: RenderedRelease, to: RenderedRelease): boolean =>
-  listEtcdVersionEffects(from, to).some(
-    (change) => change.name === 'etcd-too-old-for-36' && change.severity === 'error',
-  )
+/**
+ * Embedded etcd has no image that shows its version. The default image of deployed etcd stands in for it,
+ * because both got 3.5.25 in the same patch releases of vCluster. Source: vcluster-docs
+ * safely-upgrade-etcd.mdx.
+ */
+function listEmbeddedEtcdEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const oldDefaultTag = read.string(from.catalog.defaults, [...etcdImagePath, 'tag'])
+  const oldVersion = parseMinorAndPatch(oldDefaultTag)
+  const isOldPatchUnsafe = oldVersion?.minor === etcd35.minor && oldVersion.patch < etcd35.minSafePatch
+  const hasNewChartEtcd36 = getChartMinorNumber(to) >= firstChartMinorWithEtcd36
+  return isOldPatchUnsafe && hasNewChartEtcd36 ? [createEffect('etcd-too-old-for-36')] : []
+}
 
-/** Whether the CoreDNS Deployment is recreated: its label changed in 0.22. */
-const isDnsRecreated = (from: RenderedRelease, to: RenderedRelease): boolean =>
-  getChartMinorNumber(from) < 22 && getChartMinorNumber(to) >= 22
+function listDeployedEtcdEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const oldVersion = parseMinorAndPatch(readEtcdTag(from))
+  const newVersion = parseMinorAndPatch(readEtcdTag(to))
+  if (!oldVersion || !newVersion) return []
 
-const corednsSection = 'controlPlane.coredns'
+  const paths = [etcdImagePath]
+  const affectedComponent = 'etcd'
+  // An older etcd cannot read newer data, unless the downgrade was enabled before.
+  const isDowngrade = newVersion.minor < oldVersion.minor
+  if (isDowngrade) return [createEffect('etcd-back', paths, { affectedComponent })]
+  const areMinorsSkipped = newVersion.minor > oldVersion.minor + 1
+  if (areMinorsSkipped) return [createEffect('etcd-skips', paths, { affectedComponent })]
 
-/** Effects on DNS. Sources: loft-sh/vcluster pkg/coredns/coredns.go, pkg/setup/controllers.go. */
+  const isUpgradeTo36 = oldVersion.minor === etcd35.minor && newVersion.minor > etcd35.minor
+  if (!isUpgradeTo36 || oldVersion.patch >= etcd35.recommendedPatch) return []
+  const severity = oldVersion.patch < etcd35.minSafePatch ? 'error' : 'warning'
+  return [createEffect('etcd-too-old-for-36', paths, { affectedComponent, severity })]
+}
+
+/**
+ * Lists the effects on CoreDNS. Sources: pkg/coredns/coredns.go and pkg/setup/controllers.go of
+ * loft-sh/vcluster.
+ */
 export function listDnsChangeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const isOn = (state: RenderedRelease, key: string): boolean =>
-    Boolean(readReleaseValue(state, `${corednsSection}.${key}`))
-  if (isOn(from, 'enabled') && !isOn(to, 'enabled'))
+  // Turning CoreDNS off does not delete its Deployment.
+  const isDeploymentLeftBehind = isCorednsSettingOn(from, 'enabled') && !isCorednsSettingOn(to, 'enabled')
+  if (isDeploymentLeftBehind)
     return [createEffect('dns-left', [splitDottedPath(`${corednsSection}.enabled`)])]
-  if (!isOn(from, 'embedded') && isOn(to, 'embedded'))
+  const isMovedIntoControlPlane = !isCorednsSettingOn(from, 'embedded') && isCorednsSettingOn(to, 'embedded')
+  if (isMovedIntoControlPlane)
     return [createEffect('dns-moves', [splitDottedPath(`${corednsSection}.embedded`)])]
-  if (!isOn(to, 'enabled') || isOn(to, 'embedded')) return []
-  const changedKeys = ['deployment', 'overwriteManifests'].filter((key) =>
-    isSettingChanged(from, to, `${corednsSection}.${key}`),
-  )
-  const isRecreated = isDnsRecreated(from, to)
-  if (!isRecreated && changedKeys.length === 0 && countKubernetesMinorSteps(from, to) === 0) return []
-  const isDnsInterrupted =
-    isRecreated || Number(readReleaseValue(to, `${corednsSection}.deployment.replicas`)) < 2
-  const paths = changedKeys.map((key) => splitDottedPath(`${corednsSection}.${key}`))
+  const hasCorednsPods = isCorednsSettingOn(to, 'enabled') && !isCorednsSettingOn(to, 'embedded')
+  return hasCorednsPods ? listCorednsRestartEffects(from, to) : []
+}
+
+function isCorednsSettingOn(release: RenderedRelease, key: 'enabled' | 'embedded'): boolean {
+  return Boolean(readReleaseValue(release, `${corednsSection}.${key}`))
+}
+
+function listCorednsRestartEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const changedDottedPaths = ['deployment', 'overwriteManifests']
+    .map((key) => `${corednsSection}.${key}`)
+    .filter((dottedPath) => isSettingChanged(from, to, dottedPath))
+  const isRecreated =
+    getChartMinorNumber(from) < firstChartMinorWithNewDnsLabel &&
+    getChartMinorNumber(to) >= firstChartMinorWithNewDnsLabel
+  const isRestarted =
+    isRecreated || changedDottedPaths.length > 0 || countKubernetesMinorSteps(from, to) !== 0
+  if (!isRestarted) return []
+
+  const replicaCount = Number(readReleaseValue(to, `${corednsSection}.deployment.replicas`))
+  const isDnsInterrupted = isRecreated || replicaCount < 2
+  const paths = changedDottedPaths.map(splitDottedPath)
   return [createEffect('dns-restarts', paths, { severity: isDnsInterrupted ? 'warning' : 'info' })]
 }

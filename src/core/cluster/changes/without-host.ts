@@ -10,8 +10,12 @@ import { getReleaseStore } from './stores.ts'
 // Lists the effects of changing a running virtual cluster that has no host cluster: Standalone (a service on
 // Linux machines) or the Docker driver. `from` is the running release, and `to` the new one.
 
-/** Effects that do not depend on pods, volumes or Services. */
-const hostIndependentEffects: ReadonlySet<EffectName> = new Set([
+/**
+ * The IDs of the effects that do not depend on pods, volumes or Services, and so also occur without a host
+ * cluster.
+ */
+const hostIndependentEffectIds: ReadonlySet<EffectName> = new Set([
+  // The backing store starts empty, changes its kind or address, or cannot have several replicas.
   'tenant-emptied',
   'tenant-scrambled',
   'store-unchecked',
@@ -20,84 +24,117 @@ const hostIndependentEffects: ReadonlySet<EffectName> = new Set([
   'store-refused',
   'other-place',
   'replicas-refused',
+  // Kubernetes or the chart is downgraded or upgraded.
   'kubernetes-back',
   'kubernetes-skips',
   'kubernetes-minor',
   'minors-skipped',
   'downgrade',
+  // Manifests or charts are removed from the virtual cluster.
   'manifests-deleted',
   'charts-uninstalled',
+  // A network setting changes that should keep the value of the installation.
   'service-range-changed',
   'domain-changed',
   'vpn-fixed',
 ])
 
-/** A virtual cluster that runs as pods cannot move to machines. */
-export const listDeploymentModeEffects = (
-  from: RenderedRelease,
-  to: RenderedRelease,
-): readonly ChangeEffect[] =>
-  detectDeploymentMode(to.overrides) === 'standalone' && detectDeploymentMode(from.overrides) === null
-    ? [createEffect('way-fixed', [standaloneEnabledPath])]
-    : []
-
-const workersPath = [...dockerSection, 'nodes']
+const dockerWorkersPath = [...dockerSection, 'nodes']
 const localVolumesFolder = '/opt/local-path-provisioner'
 
-const persistsLocalVolumes = (container: JsonObject): boolean =>
-  read
-    .list(container, ['volumes'])
-    .some((volume) => typeof volume === 'string' && volume.includes(`:${localVolumesFolder}`))
+/**
+ * The settings of Standalone that cannot change after the installation. Source: loft-sh/vcluster-docs
+ * deploy/control-plane/binary/basics.mdx.
+ */
+const immutableStandalonePaths = [joinNodeEnabledPath, splitDottedPath('deploy.cni.flannel.enabled')]
 
 /**
- * The CLI replaces the container of the control plane, and leaves existing workers alone (loft-sh/vcluster
- * pkg/cli/create_docker.go).
+ * Lists the effects of a change on Standalone or Docker. `effectsOnHostCluster` are the effects that the same
+ * change would have on a virtual cluster that runs as pods.
+ */
+export function listHostlessChangeEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  effectsOnHostCluster: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  const commonEffects = effectsOnHostCluster.filter((effect) => hostIndependentEffectIds.has(effect.name))
+  if (from.deploymentMode === 'docker') return [...commonEffects, ...listDockerEffects(from, to)]
+  return [...commonEffects, ...listStandaloneEffects(from, to)]
+}
+
+/**
+ * Returns an error if the new values turn Standalone on for a virtual cluster that runs as pods, because it
+ * cannot move off its host cluster. Only the values are compared, whatever `deploymentMode` the releases
+ * have.
+ */
+export function listDeploymentModeEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+): readonly ChangeEffect[] {
+  if (detectDeploymentMode(to.overrides) !== 'standalone') return []
+  const isRunningAsPods = detectDeploymentMode(from.overrides) === null
+  if (!isRunningAsPods) return []
+  const immutableModeEffect = createEffect('way-fixed', [standaloneEnabledPath])
+  return [immutableModeEffect]
+}
+
+/**
+ * The vCluster CLI replaces the container of the control plane (loft-sh/vcluster pkg/cli/create_docker.go).
  */
 function listDockerEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const newWorkers = new Map(
-    readDockerWorkers(to.overrides).map((node) => [read.string(node, ['name']), node]),
-  )
-  const pairs = readDockerWorkers(from.overrides).map((node) => [
-    node,
-    newWorkers.get(read.string(node, ['name'])),
-  ])
-  const effects = [createEffect('container-replaced')]
-  if (pairs.some(([, newWorker]) => !newWorker)) effects.push(createEffect('workers-deleted', [workersPath]))
-  if (pairs.some(([oldWorker, newWorker]) => newWorker && !isSameJson(oldWorker, newWorker)))
-    effects.push(createEffect('workers-unchanged', [workersPath]))
-  const areVolumesKept = [from, to].every(({ overrides }) =>
-    persistsLocalVolumes(read.object(overrides, dockerSection)),
-  )
-  if (!areVolumesKept) effects.push(createEffect('local-volumes-lost'))
+  const effects = [createEffect('container-replaced'), ...listDockerWorkerEffects(from, to)]
+  const areLocalVolumesKept = hasMountForLocalVolumes(from) && hasMountForLocalVolumes(to)
+  if (!areLocalVolumesKept) effects.push(createEffect('local-volumes-lost'))
   return effects
 }
 
 /**
- * The settings of Standalone that are fixed at installation. Source: loft-sh/vcluster-docs
- * deploy/control-plane/binary/basics.mdx.
+ * A worker that leaves the values is deleted. A worker that stays ignores its new settings, because the
+ * vCluster CLI leaves existing workers alone.
  */
-const installTimePaths = [joinNodeEnabledPath, splitDottedPath('deploy.cni.flannel.enabled')]
-
-function listStandaloneEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const changedPaths = installTimePaths.filter(
-    (path) => !isSameJson(getAtPath(from.effective, path), getAtPath(to.effective, path)),
+function listDockerWorkerEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const newWorkersByName = new Map(
+    readDockerWorkers(to.overrides).map((worker) => [readWorkerName(worker), worker]),
   )
-  return [
-    // With SQLite, there is one control-plane machine. With another store, they restart one at a time.
-    createEffect(getReleaseStore(to) === 'sqlite' ? 'service-restarts' : 'services-restart'),
-    ...(changedPaths.length > 0 ? [createEffect('machines-fixed', changedPaths)] : []),
-  ]
+  let hasRemovedWorker = false
+  let hasIgnoredWorkerChange = false
+  for (const oldWorker of readDockerWorkers(from.overrides)) {
+    const newWorker = newWorkersByName.get(readWorkerName(oldWorker))
+    if (!newWorker) hasRemovedWorker = true
+    else if (!isSameJson(oldWorker, newWorker)) hasIgnoredWorkerChange = true
+  }
+
+  const effects: ChangeEffect[] = []
+  if (hasRemovedWorker) effects.push(createEffect('workers-deleted', [dockerWorkersPath]))
+  if (hasIgnoredWorkerChange) effects.push(createEffect('workers-unchanged', [dockerWorkersPath]))
+  return effects
+}
+
+function readWorkerName(worker: JsonObject): string {
+  return read.string(worker, ['name'])
 }
 
 /**
- * Lists the effects on Standalone or a Docker cluster. `effectsAsPods` are those that the same change would
- * have on a host cluster.
+ * Checks whether the control-plane container mounts a Docker volume at the folder that holds local volumes.
  */
-export const listHostlessChangeEffects = (
-  from: RenderedRelease,
-  to: RenderedRelease,
-  effectsAsPods: readonly ChangeEffect[],
-): readonly ChangeEffect[] => [
-  ...effectsAsPods.filter((change) => hostIndependentEffects.has(change.name)),
-  ...(from.deploymentMode === 'docker' ? listDockerEffects(from, to) : listStandaloneEffects(from, to)),
-]
+function hasMountForLocalVolumes({ overrides }: RenderedRelease): boolean {
+  const mounts = read.list(overrides, [...dockerSection, 'volumes'])
+  return mounts.some((mount) => typeof mount === 'string' && mount.includes(`:${localVolumesFolder}`))
+}
+
+function listStandaloneEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const restartEffect = createStandaloneRestartEffect(to)
+  const changedImmutablePaths = immutableStandalonePaths.filter(
+    (path) => !isSameJson(getAtPath(from.effective, path), getAtPath(to.effective, path)),
+  )
+  if (changedImmutablePaths.length === 0) return [restartEffect]
+  const immutableSettingEffect = createEffect('machines-fixed', changedImmutablePaths)
+  return [restartEffect, immutableSettingEffect]
+}
+
+function createStandaloneRestartEffect(to: RenderedRelease): ChangeEffect {
+  // With SQLite, there is only one control-plane machine, so the API is down while its service restarts.
+  if (getReleaseStore(to) === 'sqlite') return createEffect('service-restarts')
+  // With another store, the control-plane machines restart one at a time.
+  return createEffect('services-restart')
+}

@@ -7,94 +7,110 @@ import {
   type Pod,
   getFailureDomainName,
 } from './placement.ts'
-import { judgeApiSurvival } from './survival.ts'
+import { canApiSurviveFailure } from './survival.ts'
 
 // After node drains, most pods of the control plane or etcd can end up in one failure domain (a node or a
-// zone), and nothing moves them back. This file finds such a "crowd", and the pods to evict to spread them
+// zone), and nothing moves them back. This file finds that node or zone, and the pods to evict to spread them
 // again.
 
-/**
- * A node or zone with so many pods of one workload that its failure takes the API down, although it did not
- * before.
- */
+/** A node or zone with so many pods of one component that its failure takes the API down. */
 export interface Crowd {
   readonly domainKind: FailureDomainKind
   readonly domainName: string
-  readonly part: SimulatedComponent
+  readonly component: SimulatedComponent
   /** Pods to evict, one after the other, so that the API survives again; empty if that does not help. */
   readonly podsToEvict: readonly string[]
-}
-
-/**
- * Finds the crowded node or zone of a placement. Returns null if the API survives the same failures as with
- * the initial placement.
- */
-export function findCrowdedDomain(installation: InstallationOnHost, pods: readonly Pod[]): Crowd | null {
-  for (const domainKind of ['node', 'zone'] as const) {
-    const survivedBefore = judgeApiSurvival(domainKind, installation) !== 'no'
-    if (!survivedBefore) continue
-    const survivesNow = judgeApiSurvival(domainKind, installation, pods) !== 'no'
-    if (survivesNow) continue
-    const [fullestGroup] = groupPodsPerDomain(domainKind, pods)
-    const firstPod = fullestGroup?.pods[0]
-    if (!fullestGroup || !firstPod) continue
-    const podsToEvict = planEvictions(domainKind, installation, pods)
-    return { domainKind, domainName: fullestGroup.domainName, part: firstPod.workload.component, podsToEvict }
-  }
-  return null
 }
 
 /** The pods of one workload in one node or zone. */
 interface PodGroup {
   readonly domainName: string
-  readonly pods: readonly Pod[]
+  readonly workload: Pod['workload']
+  readonly pods: Pod[]
 }
 
 /**
- * Groups the pods of the control plane and etcd by workload and domain. Groups that hold data come first,
- * then those with the largest share of their workload's replicas.
+ * Finds the node or zone in which the pods have become crowded. Returns null if the API survives the same
+ * failures as right after the installation.
  */
-function groupPodsPerDomain(domainKind: FailureDomainKind, pods: readonly Pod[]): readonly PodGroup[] {
-  const groups = new Map<string, PodGroup>()
-  for (const pod of pods) {
-    if (!pod.node || pod.workload.component === 'coredns') continue
-    const domainName = getFailureDomainName(domainKind, pod.node) ?? ''
-    const key = `${pod.workload.component} ${domainName}`
-    groups.set(key, { domainName, pods: [...(groups.get(key)?.pods ?? []), pod] })
+export function findCrowdedDomain(
+  installation: InstallationOnHost,
+  currentPods: readonly Pod[],
+): Crowd | null {
+  for (const domainKind of ['node', 'zone'] as const) {
+    const couldSurviveAfterInstallation = canApiSurviveFailure(domainKind, installation)
+    if (!couldSurviveAfterInstallation) continue
+    const canSurviveNow = canApiSurviveFailure(domainKind, installation, currentPods)
+    if (canSurviveNow) continue
+    const riskiestGroup = findRiskiestPodGroup(domainKind, currentPods)
+    if (!riskiestGroup) continue
+    return {
+      domainKind,
+      domainName: riskiestGroup.domainName,
+      component: riskiestGroup.workload.component,
+      podsToEvict: planEvictions(domainKind, installation, currentPods),
+    }
   }
-  const getShareOfReplicas = ({ pods: groupPods }: PodGroup): number =>
-    groupPods.length / (groupPods[0]?.workload.replicaCount ?? 1)
-  // The store needs a majority, other workloads only one pod.
-  const rankDataFirst = ({ pods: groupPods }: PodGroup): number =>
-    Number(groupPods[0]?.workload.storesClusterData ?? false)
-  return [...groups.values()].toSorted(
-    (a, b) => rankDataFirst(b) - rankDataFirst(a) || getShareOfReplicas(b) - getShareOfReplicas(a),
-  )
+  return null
+}
+
+function findRiskiestPodGroup(domainKind: FailureDomainKind, pods: readonly Pod[]): PodGroup | undefined {
+  const [riskiestGroup] = groupApiPods(domainKind, pods).toSorted(compareRiskiestFirst)
+  return riskiestGroup
+}
+
+/** Groups the running pods of the control plane and etcd by component and by node or zone. */
+function groupApiPods(domainKind: FailureDomainKind, pods: readonly Pod[]): readonly PodGroup[] {
+  const groupsByKey = new Map<string, PodGroup>()
+  for (const pod of pods) {
+    const { node, workload } = pod
+    if (!node || workload.component === 'coredns') continue
+    const domainName = getFailureDomainName(domainKind, node) ?? ''
+    const key = `${workload.component} ${domainName}`
+    const group = groupsByKey.get(key)
+    if (group) group.pods.push(pod)
+    else groupsByKey.set(key, { domainName, workload, pods: [pod] })
+  }
+  return [...groupsByKey.values()]
 }
 
 /**
- * Evicts pods of the fullest domain until the API survives its failure, and returns their names. Returns none
- * if evicting does not help.
+ * Groups that store the cluster data come first, because etcd needs a majority of its pods, and other
+ * workloads need only one pod. After that, the larger share of a workload's replicas comes first.
+ */
+function compareRiskiestFirst(a: PodGroup, b: PodGroup): number {
+  if (a.workload.storesClusterData !== b.workload.storesClusterData)
+    return a.workload.storesClusterData ? -1 : 1
+  return computeShareOfReplicas(b) - computeShareOfReplicas(a)
+}
+
+function computeShareOfReplicas({ pods, workload }: PodGroup): number {
+  return pods.length / workload.replicaCount
+}
+
+/**
+ * Simulates evicting pods of the riskiest group until the API survives the failure of any node or zone, and
+ * returns their names. Returns no names if evicting does not help.
  */
 function planEvictions(
   domainKind: FailureDomainKind,
   installation: InstallationOnHost,
-  initialPods: readonly Pod[],
+  crowdedPods: readonly Pod[],
 ): readonly string[] {
+  const healthyHost = { nodes: installation.nodes, unusableNodeNames: noNodeNames }
   const evictedPodNames: string[] = []
-  let pods = initialPods
-  while (judgeApiSurvival(domainKind, installation, pods) === 'no') {
-    const pod = groupPodsPerDomain(domainKind, pods)[0]?.pods.at(-1)
-    if (!pod?.node || evictedPodNames.includes(pod.name)) return []
-    const otherPods = pods.filter((other) => other !== pod)
-    const node = predictScheduledNode(pod, otherPods, {
-      nodes: installation.nodes,
-      unusableNodeNames: noNodeNames,
-    })
-    if (!node || getFailureDomainName(domainKind, node) === getFailureDomainName(domainKind, pod.node))
-      return []
-    evictedPodNames.push(pod.name)
-    pods = pods.map((other) => (other === pod ? { ...pod, node } : other))
+  let pods = crowdedPods
+  while (!canApiSurviveFailure(domainKind, installation, pods)) {
+    const podToEvict = findRiskiestPodGroup(domainKind, pods)?.pods.at(-1)
+    if (!podToEvict?.node || evictedPodNames.includes(podToEvict.name)) return []
+    const otherPods = pods.filter((pod) => pod !== podToEvict)
+    const newNode = predictScheduledNode(podToEvict, otherPods, healthyHost)
+    if (!newNode) return []
+    const isInSameDomain =
+      getFailureDomainName(domainKind, newNode) === getFailureDomainName(domainKind, podToEvict.node)
+    if (isInSameDomain) return []
+    evictedPodNames.push(podToEvict.name)
+    pods = pods.map((pod) => (pod === podToEvict ? { ...podToEvict, node: newNode } : pod))
   }
   return evictedPodNames
 }

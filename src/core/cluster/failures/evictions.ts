@@ -6,74 +6,87 @@ import {
 } from '../../chart/facts/failure-times.ts'
 import type { SchedulableNode } from './placement.ts'
 
-/** How Kubernetes evicts pods from "silent" nodes of the host cluster, which have stopped responding. */
+// Predicts whether and when Kubernetes evicts the pods from nodes of the host cluster that have stopped
+// responding. Source: kubernetes pkg/controller/nodelifecycle.
+
 export interface Evictions {
   /**
-   * Zones whose pods stay, because Kubernetes suspects the network: all nodes are silent, or most of the
-   * zone.
+   * The zones whose pods stay on their unreachable nodes, because Kubernetes suspects a network problem. It
+   * does so if all nodes of the cluster are unreachable, or most nodes of a small zone.
    */
   readonly frozenZones: ReadonlySet<string | null>
-  /** Seconds until the nodes are treated as failed, one after the other. */
+  /** The seconds until the unreachable nodes are treated as failed, which happens to one after the other. */
   readonly detectionSeconds: SecondsRange
-}
-
-/**
- * In a larger zone, pods are evicted even if most nodes are silent, but more slowly (kubernetes
- * pkg/controller/nodelifecycle).
- */
-const maxFrozenZoneNodes = 50
-
-/**
- * A zone counts as disrupted if at least this many of its nodes, and this share of them, are silent, but not
- * all.
- */
-const minSilentNodes = 3
-const minSilentShare = 0.55
-
-/**
- * Predicts in which zones pods are not evicted at all, and how long it takes until the silent nodes count as
- * failed.
- */
-export function predictEvictions(
-  nodes: readonly SchedulableNode[],
-  silentNodeNames: ReadonlySet<string>,
-  kubeMinor: number,
-): Evictions {
-  const zones = countSilentNodesPerZone(nodes, silentNodeNames)
-  const disruptedZones = zones.filter(isDisrupted)
-  const areAllNodesSilent = zones.every(({ nodeCount, silentCount }) => silentCount === nodeCount)
-  const frozenZones = areAllNodesSilent
-    ? zones
-    : disruptedZones.filter(({ nodeCount }) => nodeCount <= maxFrozenZoneNodes)
-  const intervalSeconds = disruptedZones.length > 0 ? slowEvictionIntervalSeconds : evictionIntervalSeconds
-  const [minSeconds, maxSeconds] = getNodeDetectionSeconds(kubeMinor)
-  return {
-    frozenZones: new Set(frozenZones.map(({ name }) => name)),
-    detectionSeconds: [minSeconds, maxSeconds + intervalSeconds * Math.max(0, silentNodeNames.size - 1)],
-  }
 }
 
 interface ZoneHealth {
   readonly name: string | null
   readonly nodeCount: number
-  readonly silentCount: number
+  readonly unreachableCount: number
 }
 
-const isDisrupted = ({ nodeCount, silentCount }: ZoneHealth): boolean =>
-  silentCount < nodeCount && silentCount >= minSilentNodes && silentCount / nodeCount >= minSilentShare
+/**
+ * A zone is mostly unreachable if at least this number and this share of its nodes are unreachable, but not
+ * all.
+ */
+const mostlyUnreachableThreshold = { count: 3, share: 0.55 }
 
-function countSilentNodesPerZone(
+/**
+ * In a mostly unreachable zone with up to this many nodes, evictions stop. In a larger zone, they only slow
+ * down.
+ */
+const maxNodesOfSmallZone = 50
+
+/**
+ * Predicts in which zones pods are not evicted at all, and how long it takes until the unreachable nodes
+ * count as failed.
+ */
+export function predictEvictions(
   nodes: readonly SchedulableNode[],
-  silentNodeNames: ReadonlySet<string>,
+  unreachableNodeNames: ReadonlySet<string>,
+  kubeMinor: number,
+): Evictions {
+  const zones = listZoneHealth(nodes, unreachableNodeNames)
+  const mostlyUnreachableZones = zones.filter(isMostlyUnreachable)
+  const areAllNodesUnreachable = zones.every(
+    ({ nodeCount, unreachableCount }) => unreachableCount === nodeCount,
+  )
+  const zonesWithoutEvictions = areAllNodesUnreachable
+    ? zones
+    : mostlyUnreachableZones.filter(({ nodeCount }) => nodeCount <= maxNodesOfSmallZone)
+
+  // Kubernetes handles one node at a time, so the last node waits for all earlier ones.
+  const secondsBetweenNodes =
+    mostlyUnreachableZones.length > 0 ? slowEvictionIntervalSeconds : evictionIntervalSeconds
+  const earlierNodeCount = Math.max(0, unreachableNodeNames.size - 1)
+  const lastNodeWaitSeconds = secondsBetweenNodes * earlierNodeCount
+  const [minSeconds, maxSeconds] = getNodeDetectionSeconds(kubeMinor)
+  return {
+    frozenZones: new Set(zonesWithoutEvictions.map(({ name }) => name)),
+    detectionSeconds: [minSeconds, maxSeconds + lastNodeWaitSeconds],
+  }
+}
+
+function isMostlyUnreachable({ nodeCount, unreachableCount }: ZoneHealth): boolean {
+  return (
+    unreachableCount < nodeCount &&
+    unreachableCount >= mostlyUnreachableThreshold.count &&
+    unreachableCount / nodeCount >= mostlyUnreachableThreshold.share
+  )
+}
+
+function listZoneHealth(
+  nodes: readonly SchedulableNode[],
+  unreachableNodeNames: ReadonlySet<string>,
 ): readonly ZoneHealth[] {
-  const zones = new Map<string | null, ZoneHealth>()
+  const healthByZone = new Map<string | null, ZoneHealth>()
   for (const node of nodes) {
-    const { nodeCount = 0, silentCount = 0 } = zones.get(node.zone) ?? {}
-    zones.set(node.zone, {
+    const { nodeCount = 0, unreachableCount = 0 } = healthByZone.get(node.zone) ?? {}
+    healthByZone.set(node.zone, {
       name: node.zone,
       nodeCount: nodeCount + 1,
-      silentCount: silentCount + (silentNodeNames.has(node.name) ? 1 : 0),
+      unreachableCount: unreachableNodeNames.has(node.name) ? unreachableCount + 1 : unreachableCount,
     })
   }
-  return [...zones.values()]
+  return [...healthByZone.values()]
 }

@@ -5,208 +5,265 @@ import { type FailureAnswer, describeFailureEffects } from './answers.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { Failure } from './losses.ts'
 import type { PlannedInstallation } from './installation.ts'
-import { type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
+import { type Pod, type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
-// the store and the host API server. The "answers" of a row say what then happens to the API, new pods, DNS
-// and running pods.
+// the store and the host API server.
 
 export interface FailureRow {
   readonly title: string
   readonly failure: Failure
-  /** All failures with the same answers, including this one. */
+  /** All failures that this row stands for because they have the same effects, including `failure`. */
   readonly covers: readonly Failure[]
+  /** What happens to the API, new pods, DNS and running pods. */
   readonly answers: readonly FailureAnswer[]
 }
 
-/** Joins names as `a, b or c`. */
-const joinAlternatives = (names: readonly string[]): string => {
-  const [last = '', ...others] = names.toReversed()
-  return others.length === 0 ? last : t`${others.toReversed().join(', ')} or ${last}`
+/** The installation, with its pods placed on the nodes once for all rows. */
+interface TableContext {
+  readonly installation: PlannedInstallation
+  readonly pods: readonly Pod[]
 }
 
-/** One row for each possible failure. Nodes and zones with the same answers share a row. */
-export function buildFailureTable(installation: PlannedInstallation): readonly FailureRow[] {
-  const pods = placePods(installation.nodes, installation.workloads)
-  const usedNodes = installation.nodes.filter((node) => pods.some((pod) => pod.node === node))
-  const comparedNodes = usedNodes.slice(0, maxComparedNodes)
-  const isDrainBlocked: DrainCheck = (failure) =>
-    predictFailureOutcome(installation, failure, pods).refused.length > 0
-  const makeRow = (title: string, failure: Failure): FailureRow => ({
-    title,
-    failure,
-    covers: [failure],
-    answers: describeFailureEffects(installation, failure, pods),
-  })
-  return [
-    ...(installation.nodes.length > 1 && pods.length > 0 ? [buildUpgradeRow(isDrainBlocked, makeRow)] : []),
-    ...buildNodeRows(installation, usedNodes, makeRow),
-    ...buildNodePairRow(installation, comparedNodes, makeRow),
-    ...buildDrainRow(comparedNodes, isDrainBlocked, makeRow),
-    ...buildPodRows(installation, makeRow),
-    ...buildDiskRows(installation, makeRow),
-    ...(installation.store.startsWith('external') ? [makeRow(t`The external store`, { store: true })] : []),
-    makeRow(t`The host API server`, { host: true }),
-  ]
-}
-
-/** Whether a disruption budget blocks a drain. */
-type DrainCheck = (failure: Failure) => boolean
-
-type MakeRow = (title: string, failure: Failure) => FailureRow
-
-const toAnswersKey = ({ answers }: FailureRow): string => answers.map(({ short }) => short).join('|')
-
-/** Merges rows with the same answers. `title` combines their names. */
-function mergeEqualRows(
-  rows: readonly FailureRow[],
-  title: (names: readonly string[]) => string,
-): readonly FailureRow[] {
-  return [...groupItems(rows, toAnswersKey).values()].flatMap((group) => {
-    const [first] = group
-    if (!first) return []
-    return [
-      {
-        ...first,
-        title: title(group.map((row) => row.title)),
-        covers: group.flatMap(({ covers }) => covers),
-      },
-    ]
-  })
-}
-
-function buildNodeRows(
-  { nodes, totalNodeCount, zones }: PlannedInstallation,
-  usedNodes: readonly SchedulableNode[],
-  makeRow: MakeRow,
-): readonly FailureRow[] {
-  const idleNode = nodes.find((node) => !usedNodes.includes(node))
-  const hasOneNodePerZone = zones.length > 1 && zones.length === totalNodeCount
-  const findZone = (name: string): string => nodes.find((node) => node.name === name)?.zone ?? ''
-  const title = (names: readonly string[]): string =>
-    hasOneNodePerZone
-      ? t`Node ${joinAlternatives(names)}, or zone ${joinAlternatives(names.map(findZone))}`
-      : t`Node ${joinAlternatives(names)}`
-  return [
-    ...mergeEqualRows(
-      usedNodes.map(({ name }) => makeRow(name, { nodes: [name] })),
-      title,
-    ),
-    ...(idleNode
-      ? [makeRow(usedNodes.length > 0 ? t`Any other node` : t`Any node`, { nodes: [idleNode.name] })]
-      : []),
-    ...(hasOneNodePerZone || zones.length < 2
-      ? []
-      : mergeEqualRows(
-          zones.map(({ name }) => makeRow(name, { nodes: listZoneNodes(nodes, name) })),
-          (names) => t`Zone ${joinAlternatives(names)}`,
-        )),
-  ]
-}
-
-const listZoneNodes = (nodes: readonly SchedulableNode[], zone: string): readonly string[] =>
-  nodes.filter((node) => node.zone === zone).map(({ name }) => name)
-
-/** Larger clusters would have too many pairs to compare. */
-const maxComparedNodes = 8
-
-const toneRanks = { ok: 0, warning: 1, error: 2 } as const
-
-/** Returns the row with the worst answers. The first answer counts most, and later ones only break ties. */
-function findWorstRow(rows: readonly FailureRow[]): FailureRow | undefined {
-  // The ranks of a row's answers are the digits of its score.
-  const base = toneRanks.error + 1
-  const computeScore = ({ answers }: FailureRow): number =>
-    answers.reduce((total, { tone }) => total * base + toneRanks[tone], 0)
-  return rows.toSorted((row, other) => computeScore(other) - computeScore(row))[0]
-}
-
-/** Two nodes at once: the worst pair, or any pair if all have the same answers. */
-function buildNodePairRow(
-  { nodes }: PlannedInstallation,
-  usedNodes: readonly SchedulableNode[],
-  makeRow: MakeRow,
-): readonly FailureRow[] {
-  const pairs = usedNodes.flatMap((node, index) =>
-    usedNodes
-      .slice(index + 1)
-      .map((other) => makeRow(t`Nodes ${node.name} and ${other.name}`, { nodes: [node.name, other.name] })),
-  )
-  const worstRow = findWorstRow(pairs)
-  if (!worstRow) return []
-  const equalPairs = pairs.filter((pair) => toAnswersKey(pair) === toAnswersKey(worstRow))
-  const isAny = equalPairs.length === pairs.length && usedNodes.length === nodes.length && pairs.length > 1
-  return [
-    isAny
-      ? { ...worstRow, title: t`Any two nodes`, covers: equalPairs.flatMap(({ covers }) => covers) }
-      : worstRow,
-  ]
+/** The failure of one node or zone, with the name of that node or zone. */
+interface NamedFailure {
+  readonly name: string
+  readonly failure: Failure
 }
 
 /**
- * The row for an upgrade of all nodes, which is the most frequent event. A single node gets none: there, it
- * is the same as a drain.
+ * Only this many nodes are searched for the worst pair of nodes and the worst drain. Larger clusters would
+ * have too many pairs.
  */
-function buildUpgradeRow(isDrainBlocked: DrainCheck, makeRow: MakeRow): FailureRow {
-  const failure = { upgrade: true } as const
-  return makeRow(
-    isDrainBlocked(failure)
-      ? t`All nodes are upgraded, but a drain hangs`
-      : t`All nodes are upgraded in turn`,
-    failure,
-  )
-}
+const maxComparedNodes = 8
 
-function buildDrainRow(
-  usedNodes: readonly SchedulableNode[],
-  isDrainBlocked: DrainCheck,
-  makeRow: MakeRow,
-): readonly FailureRow[] {
-  const blockedNode = usedNodes.find(({ name }) => isDrainBlocked({ drain: name }))
-  if (blockedNode) return [makeRow(t`A node is drained, but the drain hangs`, { drain: blockedNode.name })]
-  const worstRow = findWorstRow(usedNodes.map(({ name }) => makeRow(t`A node is drained`, { drain: name })))
-  return worstRow ? [worstRow] : []
-}
+const ranksByTone = { ok: 0, warning: 1, error: 2 } as const
 
-const podTitles: Readonly<Record<SimulatedWorkload['component'], () => string>> = {
+const componentOrder: readonly SimulatedWorkload['component'][] = ['controlPlane', 'etcd', 'coredns']
+
+const podTitlesByComponent: Readonly<Record<SimulatedWorkload['component'], () => string>> = {
   controlPlane: () => t`A control-plane pod`,
   etcd: () => t`An etcd pod`,
   coredns: () => t`A CoreDNS pod`,
 }
 
-/** A control-plane pod, and other pods if their failure has an effect. */
-function buildPodRows({ workloads }: PlannedInstallation, makeRow: MakeRow): readonly FailureRow[] {
-  const sortedWorkloads = workloads
-    .filter(({ replicaCount }) => replicaCount > 0)
-    .toSorted((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component))
+/** Returns one row for each possible failure. Nodes and zones with the same effects share a row. */
+export function buildFailureTable(installation: PlannedInstallation): readonly FailureRow[] {
+  const pods = placePods(installation.nodes, installation.workloads)
+  const context = { installation, pods }
+  const nodesWithPods = installation.nodes.filter((node) => pods.some((pod) => pod.node === node))
+  const comparedNodes = nodesWithPods.slice(0, maxComparedNodes)
+  const rows = [
+    ...listUpgradeRows(context),
+    ...listNodeRows(context, nodesWithPods),
+    ...listZoneRows(context),
+    ...listNodePairRows(context, comparedNodes),
+    ...listDrainRows(context, comparedNodes),
+    ...listPodRows(context),
+    ...listVolumeRows(context),
+  ]
+  if (installation.store.startsWith('external'))
+    rows.push(buildRow(context, t`The external store`, { store: true }))
+  rows.push(buildRow(context, t`The host API server`, { host: true }))
+  return rows
+}
+
+function buildRow({ installation, pods }: TableContext, title: string, failure: Failure): FailureRow {
+  return { title, failure, covers: [failure], answers: describeFailureEffects(installation, failure, pods) }
+}
+
+/**
+ * Returns the row for an upgrade of all nodes, which is the most frequent event. A single node gets no such
+ * row, because its upgrade is the same as a drain.
+ */
+function listUpgradeRows(context: TableContext): readonly FailureRow[] {
+  if (context.installation.nodes.length <= 1 || context.pods.length === 0) return []
+  const failure = { upgrade: true } as const
+  const title = isDrainBlocked(context, failure)
+    ? t`All nodes are upgraded, but a drain hangs`
+    : t`All nodes are upgraded in turn`
+  return [buildRow(context, title, failure)]
+}
+
+/** Checks whether a disruption budget blocks an eviction. */
+function isDrainBlocked({ installation, pods }: TableContext, failure: Failure): boolean {
+  const blockedEvictions = predictFailureOutcome(installation, failure, pods).refused
+  return blockedEvictions.length > 0
+}
+
+/** Returns the rows for the nodes that run pods of the virtual cluster, and one row for all other nodes. */
+function listNodeRows(
+  context: TableContext,
+  nodesWithPods: readonly SchedulableNode[],
+): readonly FailureRow[] {
+  const { installation } = context
+  const nodeFailures = nodesWithPods.map(({ name }) => ({ name, failure: { nodes: [name] } }))
+  const rows = buildSharedRows(context, nodeFailures, (nodeNames) =>
+    formatNodeRowTitle(installation, nodeNames),
+  )
+  const nodeWithoutPods = installation.nodes.find((node) => !nodesWithPods.includes(node))
+  if (!nodeWithoutPods) return rows
+  const title = nodesWithPods.length > 0 ? t`Any other node` : t`Any node`
+  return [...rows, buildRow(context, title, { nodes: [nodeWithoutPods.name] })]
+}
+
+function formatNodeRowTitle(installation: PlannedInstallation, nodeNames: readonly string[]): string {
+  if (!hasOneNodePerZone(installation)) return t`Node ${joinAlternatives(nodeNames)}`
+  const zoneNames = nodeNames.map(
+    (nodeName) => installation.nodes.find(({ name }) => name === nodeName)?.zone ?? '',
+  )
+  return t`Node ${joinAlternatives(nodeNames)}, or zone ${joinAlternatives(zoneNames)}`
+}
+
+/** With one node in each zone, the rows for the nodes also stand for the zones. */
+function hasOneNodePerZone({ zones, totalNodeCount }: PlannedInstallation): boolean {
+  return zones.length > 1 && zones.length === totalNodeCount
+}
+
+function listZoneRows(context: TableContext): readonly FailureRow[] {
+  const { nodes, zones } = context.installation
+  if (zones.length < 2 || hasOneNodePerZone(context.installation)) return []
+  const zoneFailures = zones.map(({ name: zoneName }) => {
+    const nodeNames = nodes.filter(({ zone }) => zone === zoneName).map(({ name }) => name)
+    return { name: zoneName, failure: { nodes: nodeNames } }
+  })
+  return buildSharedRows(context, zoneFailures, (zoneNames) => t`Zone ${joinAlternatives(zoneNames)}`)
+}
+
+/** Builds one row for each group of failures that have the same effects, such as `Node 1, 2 or 3`. */
+function buildSharedRows(
+  { installation, pods }: TableContext,
+  namedFailures: readonly NamedFailure[],
+  formatTitle: (names: readonly string[]) => string,
+): readonly FailureRow[] {
+  const describedFailures = namedFailures.map(({ name, failure }) => ({
+    name,
+    failure,
+    effects: describeFailureEffects(installation, failure, pods),
+  }))
   const rows: FailureRow[] = []
-  for (const { component, name } of sortedWorkloads) {
-    const podRow = makeRow(podTitles[component](), { restart: [`${name}-0`] })
-    if (component === 'controlPlane' || podRow.answers.some(({ tone }) => tone !== 'ok')) rows.push(podRow)
+  for (const group of groupItems(describedFailures, ({ effects }) => buildEffectsKey(effects)).values()) {
+    const [firstInGroup] = group
+    if (!firstInGroup) continue
+    rows.push({
+      title: formatTitle(group.map(({ name }) => name)),
+      failure: firstInGroup.failure,
+      covers: group.map(({ failure }) => failure),
+      answers: firstInGroup.effects,
+    })
   }
   return rows
 }
 
-const componentOrder: readonly SimulatedWorkload['component'][] = ['controlPlane', 'etcd', 'coredns']
+/** Returns a text that is equal for failures with the same effects. */
+function buildEffectsKey(effects: readonly FailureAnswer[]): string {
+  return effects.map((effect) => effect.short).join('|')
+}
 
-function buildDiskRows(installation: PlannedInstallation, makeRow: MakeRow): readonly FailureRow[] {
-  const dataWorkload = installation.workloads.find(({ storesClusterData }) => storesClusterData)
-  if (!dataWorkload || dataWorkload.persistentVolumeScope === 'none' || dataWorkload.replicaCount === 0)
-    return []
-  const podNames = Array.from(
-    { length: dataWorkload.replicaCount },
-    (_, index) => `${dataWorkload.name}-${index}`,
-  )
-  if (dataWorkload.replicaCount === 1) return [makeRow(t`The volume`, { disks: podNames })]
+/** Joins names as `a, b or c`. */
+function joinAlternatives(names: readonly string[]): string {
+  const lastName = names.at(-1) ?? ''
+  const earlierNames = names.slice(0, -1)
+  return earlierNames.length === 0 ? lastName : t`${earlierNames.join(', ')} or ${lastName}`
+}
+
+/**
+ * Returns at most one row for two nodes that fail at once: the worst pair, or any pair if all have the same
+ * effects.
+ */
+function listNodePairRows(
+  context: TableContext,
+  comparedNodes: readonly SchedulableNode[],
+): readonly FailureRow[] {
+  const pairRows: FailureRow[] = []
+  for (const [index, node] of comparedNodes.entries()) {
+    for (const laterNode of comparedNodes.slice(index + 1)) {
+      const title = t`Nodes ${node.name} and ${laterNode.name}`
+      pairRows.push(buildRow(context, title, { nodes: [node.name, laterNode.name] }))
+    }
+  }
+  const worstRow = findWorstRow(pairRows)
+  if (!worstRow) return []
+
+  const areAllNodesCompared = comparedNodes.length === context.installation.nodes.length
+  const worstEffectsKey = buildEffectsKey(worstRow.answers)
+  const areAllPairsAlike =
+    pairRows.length > 1 && pairRows.every((row) => buildEffectsKey(row.answers) === worstEffectsKey)
+  if (!areAllNodesCompared || !areAllPairsAlike) return [worstRow]
   return [
-    makeRow(t`One etcd volume`, { disks: podNames.slice(0, 1) }),
-    makeRow(t`All etcd volumes`, { disks: podNames }),
+    {
+      title: t`Any two nodes`,
+      failure: worstRow.failure,
+      covers: pairRows.map(({ failure }) => failure),
+      answers: worstRow.answers,
+    },
+  ]
+}
+
+/** Returns at most one row: for a drain that hangs, or else for the drain with the worst effects. */
+function listDrainRows(
+  context: TableContext,
+  comparedNodes: readonly SchedulableNode[],
+): readonly FailureRow[] {
+  const drains = comparedNodes.map(({ name }) => ({ drain: name }))
+  const blockedDrain = drains.find((drain) => isDrainBlocked(context, drain))
+  if (blockedDrain) return [buildRow(context, t`A node is drained, but the drain hangs`, blockedDrain)]
+  const worstRow = findWorstRow(drains.map((drain) => buildRow(context, t`A node is drained`, drain)))
+  return worstRow ? [worstRow] : []
+}
+
+function findWorstRow(rows: readonly FailureRow[]): FailureRow | undefined {
+  const [worstRow] = rows.toSorted(compareWorstFirst)
+  return worstRow
+}
+
+/** All rows list their effects in the same order. The first effect whose tone differs decides. */
+function compareWorstFirst(row: FailureRow, otherRow: FailureRow): number {
+  for (const [index, { tone }] of row.answers.entries()) {
+    const otherTone = otherRow.answers[index]?.tone ?? tone
+    if (otherTone !== tone) return ranksByTone[otherTone] - ranksByTone[tone]
+  }
+  return 0
+}
+
+/**
+ * Returns a row for the restart of a control-plane pod, and rows for other pods if their restart has an
+ * effect.
+ */
+function listPodRows(context: TableContext): readonly FailureRow[] {
+  const sortedWorkloads = context.installation.workloads
+    .filter(({ replicaCount }) => replicaCount > 0)
+    .toSorted((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component))
+  const rows: FailureRow[] = []
+  for (const { component, name } of sortedWorkloads) {
+    const row = buildRow(context, podTitlesByComponent[component](), { restart: [`${name}-0`] })
+    const hasEffect = row.answers.some(({ tone }) => tone !== 'ok')
+    if (component === 'controlPlane' || hasEffect) rows.push(row)
+  }
+  return rows
+}
+
+/** Returns the rows for losing the persistent volumes that hold the data of the virtual cluster. */
+function listVolumeRows(context: TableContext): readonly FailureRow[] {
+  const storeWorkload = context.installation.workloads.find(({ storesClusterData }) => storesClusterData)
+  if (!storeWorkload) return []
+  const { name, replicaCount, persistentVolumeScope } = storeWorkload
+  const hasVolumes = persistentVolumeScope !== 'none' && replicaCount !== 0
+  if (!hasVolumes) return []
+  const podNames = Array.from({ length: replicaCount }, (_, index) => `${name}-${index}`)
+  if (replicaCount === 1) return [buildRow(context, t`The volume`, { disks: podNames })]
+  return [
+    buildRow(context, t`One etcd volume`, { disks: podNames.slice(0, 1) }),
+    buildRow(context, t`All etcd volumes`, { disks: podNames }),
   ]
 }
 
 /** Compares two failures, ignoring the order of names. */
-export const isSameFailure = (failure: Failure | null, other: Failure | null): boolean =>
-  JSON.stringify(failure, sortLists) === JSON.stringify(other, sortLists)
+export function isSameFailure(failure: Failure | null, otherFailure: Failure | null): boolean {
+  return JSON.stringify(failure, sortNameLists) === JSON.stringify(otherFailure, sortNameLists)
+}
 
-const sortLists = (_: string, value: Json): Json =>
-  Array.isArray(value) ? value.map(String).toSorted((a, b) => (a < b ? -1 : 1)) : value
+/** A replacer for `JSON.stringify`. */
+function sortNameLists(_key: string, value: Json): Json {
+  return Array.isArray(value) ? value.map(String).toSorted((a, b) => (a < b ? -1 : 1)) : value
+}

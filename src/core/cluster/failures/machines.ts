@@ -7,63 +7,75 @@ import type { ToDo } from './after-drain.ts'
 // Describes what happens when machines fail in a virtual cluster without a host cluster: Standalone (Linux
 // machines) or the Docker driver (containers). This is inferred from how etcd and Kubernetes behave. Nothing
 // here was measured on machines.
-// In `Machines`, `controlPlanes` is the number of control-plane machines, which come first in the list `all`.
 
-type MachineAnswer = Pick<FailureAnswer, 'title' | 'tone' | 'text'>
+/** How failed machines affect the API or the workloads. */
+type MachineFailureEffect = Pick<FailureAnswer, 'title' | 'tone' | 'text'>
 
-/** `Machine 2`, or the name of a container's node. */
-export const formatMachineTitle = ({ deploymentMode }: MachinePlan, { name }: Machine): string =>
-  deploymentMode === 'docker' ? name : t`Machine ${name}`
+interface MachineFailure {
+  readonly title: string
+  readonly off: readonly string[]
+}
 
-/** Whether enough control-plane machines are left: a majority for embedded etcd, otherwise one. */
-function hasApi(
+/** Returns `Machine 2` for Standalone, and the name of the container's node for Docker. */
+export function formatMachineTitle({ deploymentMode }: MachinePlan, { name }: Machine): string {
+  return deploymentMode === 'docker' ? name : t`Machine ${name}`
+}
+
+/** Describes what happens to the API and to the workloads without these machines. */
+export function describeMachineFailure(
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
+): readonly MachineFailureEffect[] {
+  return [
+    { title: t`API`, ...describeApi(plan, failedMachineNames) },
+    { title: t`Workloads`, ...describeWorkloads(plan, failedMachineNames) },
+  ]
+}
+
+function describeApi(
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
+): Omit<MachineFailureEffect, 'title'> {
+  if (isApiUp(plan, failedMachineNames)) return { tone: 'ok', text: t`Keeps working` }
+  if (plan.deploymentMode === 'docker')
+    return { tone: 'error', text: t`Unavailable until the container runs again` }
+  return { tone: 'error', text: t`Unavailable until a machine is back` }
+}
+
+/** The API needs a majority of the control-plane machines with embedded etcd, and otherwise one of them. */
+function isApiUp(
   { machines, controlPlaneCount, store }: MachinePlan,
-  failedMachines: readonly string[],
+  failedMachineNames: readonly string[],
 ): boolean {
-  const runningCount = machines
-    .slice(0, controlPlaneCount)
-    .filter(({ name }) => !failedMachines.includes(name)).length
+  // The list of machines starts with those of the control plane.
+  const controlPlaneMachines = machines.slice(0, controlPlaneCount)
+  const runningCount = controlPlaneMachines.filter(({ name }) => !failedMachineNames.includes(name)).length
   return store === 'embedded-etcd' ? runningCount * 2 > controlPlaneCount : runningCount > 0
 }
 
 function describeWorkloads(
-  machines: MachinePlan,
-  failedMachines: readonly string[],
-): Omit<MachineAnswer, 'title'> {
-  const nodes = machines.machines.filter(({ runsWorkloads }) => runsWorkloads)
-  const failedNodeCount = nodes.filter(({ name }) => failedMachines.includes(name)).length
-  const isApiUp = hasApi(machines, failedMachines)
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
+): Omit<MachineFailureEffect, 'title'> {
+  const nodes = plan.machines.filter(({ runsWorkloads }) => runsWorkloads)
+  const failedNodeCount = nodes.filter(({ name }) => failedMachineNames.includes(name)).length
   if (failedNodeCount === nodes.length) return { tone: 'error', text: t`No node is left to run them` }
-  if (failedNodeCount === 0 && isApiUp) return { tone: 'ok', text: t`Keep running` }
-  if (failedNodeCount === 0)
+
+  const canReplacePods = isApiUp(plan, failedMachineNames)
+  if (failedNodeCount === 0) {
+    if (canReplacePods) return { tone: 'ok', text: t`Keep running` }
     return { tone: 'warning', text: t`Keep running, but none are replaced or changed` }
-  if (isApiUp)
+  }
+  if (canReplacePods) {
     return {
       tone: 'warning',
       text: t`Lost pods start elsewhere after 5 minutes, unless they have a local volume`,
     }
+  }
   return { tone: 'error', text: t`Lost pods are not replaced; the others keep running` }
 }
 
-/** What still works without these machines. */
-export function describeMachineFailure(
-  machines: MachinePlan,
-  failedMachines: readonly string[],
-): readonly MachineAnswer[] {
-  const isDocker = machines.deploymentMode === 'docker'
-  const api: MachineAnswer = hasApi(machines, failedMachines)
-    ? { title: t`API`, tone: 'ok', text: t`Keeps working` }
-    : {
-        title: t`API`,
-        tone: 'error',
-        text: isDocker
-          ? t`Unavailable until the container runs again`
-          : t`Unavailable until a machine is back`,
-      }
-  return [api, { title: t`Workloads`, ...describeWorkloads(machines, failedMachines) }]
-}
-
-/** What the API survives, in one sentence. */
+/** Says in one sentence which failures the API survives. */
 export function summariseMachineResilience({ deploymentMode, controlPlaneCount }: MachinePlan): {
   readonly tone: 'ok' | 'plain'
   readonly text: string
@@ -74,30 +86,29 @@ export function summariseMachineResilience({ deploymentMode, controlPlaneCount }
     : { tone: 'plain', text: t`The API stops while its machine is off` }
 }
 
-/** Lists one example of each kind of failure, with the names of the machines that are off. */
+/** Lists one example of each kind of failure. */
 export function listMachineFailures({
   deploymentMode,
   machines,
   controlPlaneCount,
-}: MachinePlan): readonly { readonly title: string; readonly off: readonly string[] }[] {
-  const names = machines.map(({ name }) => name)
-  const worker = names.slice(controlPlaneCount, controlPlaneCount + 1)
-  return [
-    {
-      title: deploymentMode === 'docker' ? t`The control-plane container` : t`One control-plane machine`,
-      off: names.slice(0, 1),
-    },
-    ...(controlPlaneCount > 1 ? [{ title: t`Two control-plane machines`, off: names.slice(0, 2) }] : []),
-    ...(worker.length > 0 ? [{ title: t`One worker`, off: worker }] : []),
-  ]
+}: MachinePlan): readonly MachineFailure[] {
+  const namesControlPlaneFirst = machines.map(({ name }) => name)
+  const firstTitle =
+    deploymentMode === 'docker' ? t`The control-plane container` : t`One control-plane machine`
+  const failures: MachineFailure[] = [{ title: firstTitle, off: namesControlPlaneFirst.slice(0, 1) }]
+  if (controlPlaneCount > 1)
+    failures.push({ title: t`Two control-plane machines`, off: namesControlPlaneFirst.slice(0, 2) })
+  const [firstWorkerName] = namesControlPlaneFirst.slice(controlPlaneCount)
+  if (firstWorkerName !== undefined) failures.push({ title: t`One worker`, off: [firstWorkerName] })
+  return failures
 }
 
-/** Lists the steps that bring failed machines back. Commands that only read come first. */
+/** Lists the steps that bring failed machines back. */
 export function listMachineRecoverySteps(
-  machines: MachinePlan,
-  failedMachines: readonly string[],
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
 ): readonly ToDo[] {
-  if (machines.deploymentMode === 'docker')
+  if (plan.deploymentMode === 'docker') {
     return [
       {
         text: t`Find the stopped containers.`,
@@ -105,22 +116,25 @@ export function listMachineRecoverySteps(
       },
       { text: t`Start each of them.`, command: formatCommandText('docker start', 'CONTAINER') },
     ]
+  }
   return [
     { text: t`Start the machine again. Its services start by themselves.` },
-    buildPermanentLossStep(machines, failedMachines),
+    buildPermanentLossStep(plan, failedMachineNames),
   ]
 }
 
-function buildPermanentLossStep(machines: MachinePlan, failedMachines: readonly string[]): ToDo {
-  if (!hasApi(machines, failedMachines))
+function buildPermanentLossStep(plan: MachinePlan, failedMachineNames: readonly string[]): ToDo {
+  if (!isApiUp(plan, failedMachineNames)) {
     return { text: t`Only if its disk is lost: install on a new machine, and restore a snapshot.` }
-  const hasControlPlaneFailed = machines.machines.some(
-    ({ name, isControlPlane }) => isControlPlane && failedMachines.includes(name),
+  }
+  const hasControlPlaneFailed = plan.machines.some(
+    ({ name, isControlPlane }) => isControlPlane && failedMachineNames.includes(name),
   )
-  if (hasControlPlaneFailed && machines.store === 'embedded-etcd')
+  if (hasControlPlaneFailed && plan.store === 'embedded-etcd') {
     return {
       text: t`Only if it is gone for good: remove its etcd member and its node, then add a new machine.`,
     }
+  }
   return {
     text: t`Only if it is gone for good: remove its node.`,
     command: formatCommandText('vcluster node delete', 'NODE', ['--drain', 'false']),

@@ -4,6 +4,7 @@ import {
   type SchedulableNode,
   predictScheduledNode,
   type Pod,
+  type ScheduledPod,
 } from './placement.ts'
 
 // Simulates where the pods of a virtual cluster move when a node of the host cluster fails or is drained. A
@@ -16,23 +17,25 @@ import {
 export function findReplacementNodes(
   pods: readonly Pod[],
   movingPodNames: readonly string[],
-  host: HostNodeState,
+  hostNodes: HostNodeState,
   { areOldPodsTerminating = false } = {},
 ): ReadonlyMap<string, SchedulableNode | null> {
   const movingPods = pods.filter(({ name }) => movingPodNames.includes(name))
   const stayingPods = pods.filter(({ name }) => !movingPodNames.includes(name))
   // An old pod that is still terminating counts for anti-affinity, and can block its own replacement.
-  const terminatingPods = areOldPodsTerminating
-    ? movingPods.map((pod) => ({ ...pod, isTerminating: true }))
-    : []
+  const terminatingPods = areOldPodsTerminating ? movingPods.map(markAsTerminating) : []
   const existingPods: Pod[] = [...stayingPods, ...terminatingPods]
-  const newNodes = new Map<string, SchedulableNode | null>()
+  const nodesByPodName = new Map<string, SchedulableNode | null>()
   for (const pod of movingPods) {
-    const node = predictScheduledNode(pod, existingPods, host)
-    newNodes.set(pod.name, node)
+    const node = predictScheduledNode(pod, existingPods, hostNodes)
+    nodesByPodName.set(pod.name, node)
     existingPods.push({ ...pod, node })
   }
-  return newNodes
+  return nodesByPodName
+}
+
+function markAsTerminating(pod: Pod): Pod & Pick<ScheduledPod, 'isTerminating'> {
+  return { ...pod, isTerminating: true }
 }
 
 /** A pod that its disruption budget keeps on a drained node. All three properties are names. */
@@ -54,25 +57,28 @@ export function simulateNodeDrain(
   drainedNodeName: string,
   nodes: readonly SchedulableNode[],
 ): Drain {
-  const host = { nodes, unusableNodeNames: new Set([drainedNodeName]) }
+  const hostNodes = { nodes, unusableNodeNames: new Set([drainedNodeName]) }
   const blockedEvictions: BlockedEviction[] = []
   let pods = podsBeforeDrain
   for (const pod of podsBeforeDrain) {
     if (pod.node?.name !== drainedNodeName) continue
     const { disruptionBudget } = pod.workload
-    if (disruptionBudget && countRunningReplicas(pod, pods) <= disruptionBudget.minHealthyPods)
+    if (disruptionBudget && countRunningReplicas(pod, pods) <= disruptionBudget.minHealthyPods) {
       blockedEvictions.push({ pod: pod.name, node: drainedNodeName, budget: disruptionBudget.name })
-    else pods = reschedulePod(pod, pods, host)
+    } else {
+      pods = reschedulePod(pod, pods, hostNodes)
+    }
   }
   return { pods, blockedEvictions }
 }
 
-const countRunningReplicas = ({ workload }: Pod, pods: readonly Pod[]): number =>
-  pods.filter((pod) => pod.workload === workload && hasNode(pod)).length
+function countRunningReplicas({ workload }: Pod, pods: readonly Pod[]): number {
+  return pods.filter((pod) => pod.workload === workload && hasNode(pod)).length
+}
 
 /** Returns all pods, with the evicted one on its new node. */
-function reschedulePod(evictedPod: Pod, pods: readonly Pod[], host: HostNodeState): readonly Pod[] {
+function reschedulePod(evictedPod: Pod, pods: readonly Pod[], hostNodes: HostNodeState): readonly Pod[] {
   const otherPods = pods.filter(({ name }) => name !== evictedPod.name)
-  const node = predictScheduledNode(evictedPod, otherPods, host)
+  const node = predictScheduledNode(evictedPod, otherPods, hostNodes)
   return pods.map((pod) => (pod.name === evictedPod.name ? { ...pod, node } : pod))
 }

@@ -4,8 +4,16 @@ import { noNodeNames, type Pod, type SchedulableNode } from './placement.ts'
 // Simulates where the pods of a virtual cluster end up when all nodes of the host cluster are upgraded, one
 // after the other. A pod whose `node` is null is Pending.
 
-/** A node is upgraded in place, or replaced by a new one that joins before or after the old one leaves. */
-export type NodeUpgradeStrategy = 'in place' | 'new first' | 'old first'
+/** A node is either drained and upgraded in place, or replaced by a new node. */
+export type NodeUpgradeStrategy = 'in-place' | NodeReplacementOrder
+
+type NodeReplacementOrder = 'add-new-node-first' | 'delete-old-node-first'
+
+/**
+ * A replacement node needs another name than the old node, or it would count as having its local volumes. So
+ * the node `a` is replaced by `a'`.
+ */
+const replacementNameSuffix = "'"
 
 /** The state of the host cluster after some or all of its nodes were upgraded. */
 export interface NodeUpgrade {
@@ -16,75 +24,68 @@ export interface NodeUpgrade {
   readonly drains: readonly { readonly nodeName: string; readonly podsBeforeDrain: readonly Pod[] }[]
 }
 
-/** Drains all nodes in their order, and waits each time until all pods run again. */
+/** Drains and upgrades the nodes in their order, and waits each time until all pods run again. */
 export function drainAllNodes(
   nodes: readonly SchedulableNode[],
   pods: readonly Pod[],
-  strategy: NodeUpgradeStrategy = 'in place',
+  strategy: NodeUpgradeStrategy = 'in-place',
 ): NodeUpgrade {
-  let upgrade: NodeUpgrade = { nodes, pods, blockedEvictions: [], drains: [] }
-  for (const node of nodes)
-    upgrade =
-      strategy === 'in place' ? upgradeNodeInPlace(upgrade, node) : replaceNode(upgrade, node, strategy)
-  return upgrade
-}
-
-function upgradeNodeInPlace(upgrade: NodeUpgrade, node: SchedulableNode): NodeUpgrade {
-  if (!hasPods(node, upgrade)) return upgrade
-  const afterDrain = drainNode(upgrade, node, upgrade.nodes)
-  // The node is schedulable again, so pods that found no other node can return to it.
-  return {
-    ...afterDrain,
-    pods: schedulePendingPods(afterDrain.pods, listNodePods(node, upgrade), upgrade.nodes),
+  let state: NodeUpgrade = { nodes, pods, blockedEvictions: [], drains: [] }
+  for (const node of nodes) {
+    state = strategy === 'in-place' ? upgradeNodeInPlace(state, node) : replaceNode(state, node, strategy)
   }
+  return state
 }
 
-function replaceNode(
-  upgrade: NodeUpgrade,
-  oldNode: SchedulableNode,
-  strategy: 'new first' | 'old first',
-): NodeUpgrade {
-  // The new node needs another name, or it would count as having the local volumes of the old one.
-  const newNode = { ...oldNode, name: `${oldNode.name}'` }
-  const otherNodes = upgrade.nodes.filter((node) => node !== oldNode)
-  if (!hasPods(oldNode, upgrade)) return { ...upgrade, nodes: [...otherNodes, newNode] }
-
-  const nodesDuringDrain = strategy === 'new first' ? [...upgrade.nodes, newNode] : upgrade.nodes
-  const afterDrain = drainNode(upgrade, oldNode, nodesDuringDrain)
-  // The old node is only deleted if the drain has emptied it.
-  const nodes = hasPods(oldNode, afterDrain) ? [...otherNodes, newNode, oldNode] : [...otherNodes, newNode]
-
-  const oldNodePods = listNodePods(oldNode, upgrade)
-  // With `old first`, Pending pods try the other nodes while the old one is gone and the new one has not
-  // joined.
-  const pods =
-    strategy === 'old first' ? schedulePendingPods(afterDrain.pods, oldNodePods, otherNodes) : afterDrain.pods
-  return { ...afterDrain, nodes, pods: schedulePendingPods(pods, oldNodePods, nodes) }
+function upgradeNodeInPlace(state: NodeUpgrade, node: SchedulableNode): NodeUpgrade {
+  const drainedPods = listPodsOnNode(state, node)
+  if (drainedPods.length === 0) return state
+  const stateAfterDrain = drainNode(state, node, state.nodes)
+  // The node is schedulable again, so pods that found no other node can return to it.
+  return { ...stateAfterDrain, pods: schedulePendingPods(stateAfterDrain.pods, drainedPods, state.nodes) }
 }
 
-const listNodePods = ({ name }: SchedulableNode, { pods }: NodeUpgrade): readonly Pod[] =>
-  pods.filter(({ node }) => node?.name === name)
+function replaceNode(state: NodeUpgrade, oldNode: SchedulableNode, order: NodeReplacementOrder): NodeUpgrade {
+  const newNode = { ...oldNode, name: oldNode.name + replacementNameSuffix }
+  const otherNodes = state.nodes.filter((node) => node !== oldNode)
+  const drainedPods = listPodsOnNode(state, oldNode)
+  if (drainedPods.length === 0) return { ...state, nodes: [...otherNodes, newNode] }
 
-const hasPods = (node: SchedulableNode, upgrade: NodeUpgrade): boolean =>
-  listNodePods(node, upgrade).length > 0
+  const nodesDuringDrain = order === 'add-new-node-first' ? [...state.nodes, newNode] : state.nodes
+  const stateAfterDrain = drainNode(state, oldNode, nodesDuringDrain)
+  const canDeleteOldNode = listPodsOnNode(stateAfterDrain, oldNode).length === 0
+  const nodes = canDeleteOldNode ? [...otherNodes, newNode] : [...otherNodes, newNode, oldNode]
+
+  let { pods } = stateAfterDrain
+  if (order === 'delete-old-node-first') {
+    // Pending pods try the other nodes while the old node is gone and the new node has not joined.
+    pods = schedulePendingPods(pods, drainedPods, otherNodes)
+  }
+  return { ...stateAfterDrain, nodes, pods: schedulePendingPods(pods, drainedPods, nodes) }
+}
+
+function listPodsOnNode({ pods }: NodeUpgrade, { name }: SchedulableNode): readonly Pod[] {
+  return pods.filter(({ node }) => node?.name === name)
+}
 
 /** Moves the pods off a node, and records the drain. */
 function drainNode(
-  upgrade: NodeUpgrade,
+  state: NodeUpgrade,
   { name }: SchedulableNode,
   nodesDuringDrain: readonly SchedulableNode[],
 ): NodeUpgrade {
-  const { pods, blockedEvictions } = simulateNodeDrain(upgrade.pods, name, nodesDuringDrain)
+  const { pods, blockedEvictions } = simulateNodeDrain(state.pods, name, nodesDuringDrain)
   return {
-    nodes: upgrade.nodes,
+    nodes: state.nodes,
     pods,
-    blockedEvictions: [...upgrade.blockedEvictions, ...blockedEvictions],
-    drains: [...upgrade.drains, { nodeName: name, podsBeforeDrain: upgrade.pods }],
+    blockedEvictions: [...state.blockedEvictions, ...blockedEvictions],
+    drains: [...state.drains, { nodeName: name, podsBeforeDrain: state.pods }],
   }
 }
 
 /**
- * Finds nodes for those of `drainedPods` that are Pending in `pods`. `drainedPods` still have their old node.
+ * Finds nodes for the drained pods that are still Pending, and returns all pods. `drainedPods` are as they
+ * were before the drain, on their old node.
  */
 function schedulePendingPods(
   pods: readonly Pod[],
@@ -93,12 +94,13 @@ function schedulePendingPods(
 ): readonly Pod[] {
   const isPending = ({ name }: Pod): boolean => pods.some((pod) => pod.name === name && !pod.node)
   const podsToSchedule = drainedPods.filter(isPending)
+  const podNamesToSchedule = podsToSchedule.map(({ name }) => name)
   // The search needs the old node of a Pending pod, because its volume may tie it to that node or zone.
   const podsWithOldNodes = pods.map((pod) => podsToSchedule.find(({ name }) => name === pod.name) ?? pod)
-  const newNodes = findReplacementNodes(
-    podsWithOldNodes,
-    podsToSchedule.map(({ name }) => name),
-    { nodes, unusableNodeNames: noNodeNames },
-  )
-  return pods.map((pod) => (newNodes.has(pod.name) ? { ...pod, node: newNodes.get(pod.name) ?? null } : pod))
+  const healthyHost = { nodes, unusableNodeNames: noNodeNames }
+  const nodesByPodName = findReplacementNodes(podsWithOldNodes, podNamesToSchedule, healthyHost)
+  return pods.map((pod) => {
+    if (!nodesByPodName.has(pod.name)) return pod
+    return { ...pod, node: nodesByPodName.get(pod.name) ?? null }
+  })
 }

@@ -111,7 +111,7 @@ function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly Sc
   const realCounts = host && summariseHostCluster(host)
   if (!realCounts) return null
   const statedCounts = { nodes: cluster.nodes ?? realCounts.nodes, zones: cluster.zones ?? realCounts.zones }
-  return listRealHostNodes(statedCounts, host) ?? null
+  return listRealHostNodes(statedCounts, host)
 }
 
 /**

@@ -13,40 +13,58 @@ import type { PlannedInstallation } from './installation.ts'
 import type { SimulatedWorkload } from './placement.ts'
 import { isKeptApart, isZoneSpreadLeftToChance, judgeApiSurvival } from './survival.ts'
 
-// Finds out whether the pods of a virtual cluster lack a rule that spreads them over nodes or zones, and
-// builds the patch that adds a topology spread constraint.
+// Finds out whether nothing makes the pods of a virtual cluster spread over nodes or zones, and builds the
+// patch that adds a topology spread constraint.
 
-/**
- * Returns `node` or `zone` if there are enough of them, but no rule spreads the pods over them. Otherwise,
- * returns null.
- */
-export function findDomainWithoutSpreadRule(installation: PlannedInstallation): FailureDomainKind | null {
-  const { zones, nodes, workloads } = installation
-  // Survival is `always` if rules ensure it, `as placed` if it depends on where the pods happen to run, or
-  // `no`.
-  const nodeSurvival = judgeApiSurvival('node', installation)
-  if (nodeSurvival !== 'always') return nodeSurvival === 'no' ? null : 'node'
-  if (zones.length < 2) return null
-  const isZoneLeftToChance = workloads.some(
-    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, nodes),
-  )
-  return isZoneLeftToChance || judgeApiSurvival('zone', installation) === 'as placed' ? 'zone' : null
+type PodLabels = Readonly<Record<string, string>>
+
+interface ComponentSettings {
+  readonly schedulingPath: Path
+  /** The value of the label `app`, which only the pods of this component have. */
+  readonly appLabel: string
+}
+
+/** The spread constraints of one workload, and the labels by which a constraint selects its pods. */
+interface WorkloadConstraints {
+  readonly constraints: readonly Json[]
+  readonly podLabels: PodLabels
 }
 
 const topologyKeys = { node: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' } as const
 
-/** The scheduling settings of each workload, and the label that only its pods have. */
-const schedulingPerComponent: Partial<
-  Readonly<Record<SimulatedWorkload['component'], { readonly path: Path; readonly app: string }>>
-> = {
-  controlPlane: { path: [...paths.controlPlaneStatefulSet, 'scheduling'], app: 'vcluster' },
-  etcd: { path: [...paths.etcdStatefulSet, 'scheduling'], app: 'vcluster-etcd' },
+const settingsByComponent: Partial<Readonly<Record<SimulatedWorkload['component'], ComponentSettings>>> = {
+  controlPlane: { schedulingPath: [...paths.controlPlaneStatefulSet, 'scheduling'], appLabel: 'vcluster' },
+  etcd: { schedulingPath: [...paths.etcdStatefulSet, 'scheduling'], appLabel: 'vcluster-etcd' },
+}
+
+const strictSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
+const softSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }
+
+/**
+ * Returns `node` or `zone` if only chance decides whether the API survives the failure of one, so that a
+ * spread constraint would help. Returns null if survival is already certain, or if the API would not survive
+ * even as the pods are placed now.
+ */
+export function findDomainWithoutSpreadRule(installation: PlannedInstallation): FailureDomainKind | null {
+  const { zones, nodes, workloads } = installation
+  const nodeSurvival = judgeApiSurvival('node', installation)
+  if (nodeSurvival === 'no') return null
+  const isNodeSpreadLeftToChance = nodeSurvival === 'as placed'
+  if (isNodeSpreadLeftToChance) return 'node'
+
+  if (zones.length < 2) return null
+  const canPodsCrowdInOneZone = workloads.some(
+    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, nodes),
+  )
+  if (canPodsCrowdInOneZone) return 'zone'
+  const isZoneSurvivalUncertain = judgeApiSurvival('zone', installation) === 'as placed'
+  return isZoneSurvivalUncertain ? 'zone' : null
 }
 
 /**
- * Adds a rule that spreads the pods over nodes or zones, so that the API is certain to survive the failure of
- * one. A strict spread constraint allows more pods than domains. The price: pods of a failed domain may stay
- * Pending.
+ * Adds a strict spread constraint over nodes or zones, so that the API is certain to survive the failure of
+ * one. Unlike anti-affinity, a spread constraint allows more pods than nodes or zones. Its drawback is that
+ * the pods of a failed node or zone may stay Pending.
  */
 export function buildSpreadRulePatch(
   domainKind: FailureDomainKind,
@@ -54,80 +72,95 @@ export function buildSpreadRulePatch(
   { release }: Pick<Config, 'release'>,
   effective: JsonObject,
 ): ConfigPatch {
-  const edits = workloads.flatMap((workload): readonly Edit[] => {
-    const component = schedulingPerComponent[workload.component]
-    if (!component || isKeptApart(workload, domainKind, nodes)) return []
-    const path = [...component.path, 'topologySpreadConstraints']
-    const labels = { app: component.app, release: release.name }
-    const strictRule = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
-    const constraints = read.list(effective, path)
-    // Without minDomains, a zone whose last node is replaced does not count, and its pod moves to another
-    // zone for good.
-    const minDomains = Math.min(zones.length, workload.replicaCount)
-    const value =
-      domainKind === 'zone'
-        ? setConstraint(constraints, 'zone', labels, { ...strictRule, minDomains })
-        : addSoftZoneSpread(setConstraint(constraints, 'node', labels, strictRule), labels)
-    return [
-      { op: 'set', path, value },
-      ...(domainKind === 'node' && workload.replicaCount > nodes.length
-        ? avoidControlPlaneNodes(component.path, effective)
-        : []),
-    ]
-  })
+  const edits: Edit[] = []
+  for (const workload of workloads) {
+    const settings = settingsByComponent[workload.component]
+    if (!settings || isKeptApart(workload, domainKind, nodes)) continue
+    const path = [...settings.schedulingPath, 'topologySpreadConstraints']
+    const podLabels = { app: settings.appLabel, release: release.name }
+    const existing = { constraints: read.list(effective, path), podLabels }
+    if (domainKind === 'zone') {
+      const requiredZoneCount = Math.min(zones.length, workload.replicaCount)
+      edits.push({ op: 'set', path, value: addStrictZoneSpread(existing, requiredZoneCount) })
+    } else {
+      edits.push({ op: 'set', path, value: addStrictNodeSpread(existing) })
+      const hasMorePodsThanNodes = workload.replicaCount > nodes.length
+      if (hasMorePodsThanNodes)
+        edits.push(...listEditsAvoidingControlPlaneNodes(settings.schedulingPath, effective))
+    }
+  }
   return { edits }
 }
 
-/** Changes the constraint for this domain, or adds one. */
-function setConstraint(
-  constraints: readonly Json[],
-  domainKind: FailureDomainKind,
-  labels: Readonly<Record<string, string>>,
-  rule: JsonObject,
-): readonly Json[] {
-  const ruleWithKey = { ...rule, topologyKey: topologyKeys[domainKind] }
-  const index = constraints.findIndex((constraint) => matchesConstraint(constraint, domainKind, labels))
-  if (index < 0) return [...constraints, { ...ruleWithKey, labelSelector: { matchLabels: labels } }]
-  // `nodeTaintsPolicy` is dropped: a constraint that honours taints lets pods crowd together during a drain.
-  const { nodeTaintsPolicy: _, ...existingConstraint } = read.object(constraints[index], [])
-  return constraints.with(index, { ...existingConstraint, ...ruleWithKey })
+/**
+ * The scheduler only counts zones that have a node. While the last node of a zone is replaced, its pod would
+ * move to another zone and never return. `minDomains` makes the pod wait instead.
+ */
+function addStrictZoneSpread(existing: WorkloadConstraints, requiredZoneCount: number): readonly Json[] {
+  return setConstraint(existing, 'zone', { ...strictSpreadFields, minDomains: requiredZoneCount })
 }
 
-const matchesConstraint = (
+/**
+ * Also adds a soft constraint for zones, because any constraint turns off the default spread of Kubernetes
+ * over zones.
+ */
+function addStrictNodeSpread(existing: WorkloadConstraints): readonly Json[] {
+  const { podLabels } = existing
+  const constraints = setConstraint(existing, 'node', strictSpreadFields)
+  const hasZoneConstraint = constraints.some((constraint) =>
+    isMatchingConstraint(constraint, 'zone', podLabels),
+  )
+  return hasZoneConstraint ? constraints : setConstraint({ constraints, podLabels }, 'zone', softSpreadFields)
+}
+
+/**
+ * Sets fields in the constraint that spreads these pods over nodes or zones, or adds such a constraint.
+ * Returns all constraints.
+ */
+function setConstraint(
+  { constraints, podLabels }: WorkloadConstraints,
+  domainKind: FailureDomainKind,
+  spreadFields: JsonObject,
+): readonly Json[] {
+  const newFields = { ...spreadFields, topologyKey: topologyKeys[domainKind] }
+  const index = constraints.findIndex((constraint) => isMatchingConstraint(constraint, domainKind, podLabels))
+  const oldConstraint = constraints[index]
+  if (!isObject(oldConstraint))
+    return [...constraints, { ...newFields, labelSelector: { matchLabels: podLabels } }]
+  // `nodeTaintsPolicy` is dropped: a constraint that honours taints lets pods crowd together during a drain.
+  const { nodeTaintsPolicy: _, ...keptFields } = oldConstraint
+  return constraints.with(index, { ...keptFields, ...newFields })
+}
+
+function isMatchingConstraint(
   constraint: Json,
   domainKind: FailureDomainKind,
-  labels: Readonly<Record<string, string>>,
-): boolean =>
-  isObject(constraint) &&
-  constraint['topologyKey'] === topologyKeys[domainKind] &&
-  matchesLabelSelector(constraint['labelSelector'], labels)
+  podLabels: PodLabels,
+): boolean {
+  return (
+    isObject(constraint) &&
+    constraint['topologyKey'] === topologyKeys[domainKind] &&
+    matchesLabelSelector(constraint['labelSelector'], podLabels)
+  )
+}
 
 /**
- * Adds a soft constraint for zones, because any constraint turns off the default spread of Kubernetes over
- * zones.
+ * Keeps the pods off the control-plane nodes of the host cluster. With more pods than nodes, such a tainted
+ * node would count as an empty one, and some pods would stay Pending.
  */
-const addSoftZoneSpread = (
-  constraints: readonly Json[],
-  labels: Readonly<Record<string, string>>,
-): readonly Json[] =>
-  constraints.some((constraint) => matchesConstraint(constraint, 'zone', labels))
-    ? constraints
-    : setConstraint(constraints, 'zone', labels, { maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' })
-
-/**
- * Keeps the pods off the host's control-plane nodes. With more pods than nodes, such a tainted node would
- * count as an empty one, and some pods would stay Pending.
- */
-function avoidControlPlaneNodes(scheduling: Path, effective: JsonObject): readonly Edit[] {
-  const affinity = read.object(effective, [...scheduling, 'affinity'])
+function listEditsAvoidingControlPlaneNodes(schedulingPath: Path, effective: JsonObject): readonly Edit[] {
+  const affinityPath = [...schedulingPath, 'affinity']
+  const affinity = read.object(effective, affinityPath)
   if (avoidsHostControlPlaneNodes({ podSpec: { affinity } })) return []
-  const path = ['affinity', 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
-  const terms = read.objectList(effective, [...scheduling, ...path])
+
+  const termsPath = [...affinityPath, 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
+  const existingTerms = read.objectList(effective, termsPath)
+  const termsToExtend = existingTerms.length > 0 ? existingTerms : [{}]
   const expression = { key: controlPlaneNodeLabel, operator: 'DoesNotExist' }
   // The terms are alternatives, so each of them needs the expression.
-  const value = (terms.length > 0 ? terms : [{}]).map((term) => ({
+  const extendedTerms = termsToExtend.map((term) => ({
     ...term,
     matchExpressions: [...read.list(term, ['matchExpressions']), expression],
   }))
-  return [{ op: 'set', path: [...scheduling, ...path], value }]
+  return [{ op: 'set', path: termsPath, value: extendedTerms }]
 }

@@ -36,9 +36,21 @@ const on = (overrides: JsonObject, cluster: Partial<StatedClusterFacts>): Config
 const shortage = (config: Config) => derive(config, version).nodeShortage
 
 test.each<[string, Config, object | null]>([
-  ['2 of 3 nodes', on(highlyAvailable(), { nodes: 2 }), { nodes: 2, needed: 3, starts: true }],
-  ['1 of 3 nodes', on(highlyAvailable(), { nodes: 1 }), { nodes: 1, needed: 3, starts: false }],
-  ['2 of 5 nodes', on(highlyAvailable(5), { nodes: 2 }), { nodes: 2, needed: 5, starts: false }],
+  [
+    '2 of 3 nodes',
+    on(highlyAvailable(), { nodes: 2 }),
+    { existingNodeCount: 2, neededNodeCount: 3, canApiStart: true },
+  ],
+  [
+    '1 of 3 nodes',
+    on(highlyAvailable(), { nodes: 1 }),
+    { existingNodeCount: 1, neededNodeCount: 3, canApiStart: false },
+  ],
+  [
+    '2 of 5 nodes',
+    on(highlyAvailable(5), { nodes: 2 }),
+    { existingNodeCount: 2, neededNodeCount: 5, canApiStart: false },
+  ],
   ['3 of 3 nodes', on(highlyAvailable(), { nodes: 3 }), null],
   ['an unknown number of nodes', on(highlyAvailable(), {}), null],
   ['one pod on one node', on({}, { nodes: 1 }), null],
@@ -56,9 +68,9 @@ test('more nodes do not help if the nodes have no zone labels', () => {
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'topologySpreadConstraints']
   const found = shortage(on(setAtPath({}, path, [byZone]), { nodes: 2, zones: 0 }))
   expect(found).toMatchObject({
-    needed: null,
-    starts: false,
-    pods: [{ name: 'my-vcluster-0', part: 'controlPlane' }],
+    neededNodeCount: null,
+    canApiStart: false,
+    pendingPods: [{ name: 'my-vcluster-0', component: 'controlPlane' }],
   })
 })
 
@@ -72,7 +84,11 @@ test('real nodes that a selector rules out do not count', () => {
     {},
     { chart: '0.36', overrides, cluster: { nodes: 3, zones: 3 }, host: { nodes } },
   )
-  expect(shortage(config)).toMatchObject({ needed: null, starts: true, pods: [{ part: 'controlPlane' }] })
+  expect(shortage(config)).toMatchObject({
+    neededNodeCount: null,
+    canApiStart: true,
+    pendingPods: [{ component: 'controlPlane' }],
+  })
 })
 
 test('a node that will be added counts', () => {

@@ -3,60 +3,78 @@ import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
-import { modelInstallation } from './installation.ts'
-import { type SimulatedComponent, placePods } from './placement.ts'
-import { judgeApiSurvival } from './survival.ts'
+import { modelInstallation, type PlannedInstallation } from './installation.ts'
+import { type Pod, type SimulatedComponent, placePods } from './placement.ts'
+import { canApiSurviveFailure } from './survival.ts'
 
-/** The pods of a virtual cluster that will stay Pending, because no node of the host cluster can run them. */
+// Finds the pods of a virtual cluster that will stay Pending, because no node of the host cluster can run
+// them.
+
 export interface Shortage {
-  readonly pods: readonly { readonly name: string; readonly part: SimulatedComponent }[]
-  /** Number of nodes of the host cluster. */
+  readonly pods: readonly { readonly name: string; readonly component: SimulatedComponent }[]
   readonly nodes: number
   /** The number of nodes with which all pods run; null if more nodes alone do not help. */
   readonly needed: number | null
-  /** Whether the API starts without these pods. */
+  /** Whether the API starts without the Pending pods. */
   readonly starts: boolean
-  /** Whether the API then survives the failure of a node. */
+  /** Whether the API, without the Pending pods, survives the failure of a node. */
   readonly survives: boolean
-  /** Whether the user starts without them until more nodes join. */
+  /** Whether the user has decided to install anyway, and to leave the pods Pending until more nodes join. */
   readonly isAccepted: boolean
 }
 
-type HostConfig = Pick<Config, 'chart' | 'cluster' | 'host' | 'confirmedChecks'>
+type ShortageConfig = Pick<Config, 'chart' | 'cluster' | 'host' | 'confirmedChecks'>
+
 interface RenderedChart {
   readonly manifests: readonly Manifest[]
   readonly effective: JsonObject
 }
 
-/** Simulates the scheduling of the pods on the nodes of the host cluster. Returns null if all of them run. */
-export function findNodeShortage(config: HostConfig, rendered: RenderedChart): Shortage | null {
-  const installation = modelInstallation(config, rendered)
+/** Simulates the scheduling of the pods on the nodes of the host cluster. Returns null if all pods run. */
+export function findNodeShortage(config: ShortageConfig, renderedChart: RenderedChart): Shortage | null {
+  const installation = modelInstallation(config, renderedChart)
   if (!installation) return null
   const pods = placePods(installation.nodes, installation.workloads)
   const pendingPods = pods.filter(({ node }) => !node)
   if (pendingPods.length === 0) return null
-  const noFailure = { nodes: [] }
-  const starts = predictFailureOutcome(installation, noFailure, pods).api.state !== 'down'
-  const nodes = installation.totalNodeCount
-  const maxReplicas = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
-  const neededNodes = maxReplicas > nodes && canAllPodsRun(maxReplicas, config, rendered) ? maxReplicas : null
+
+  // The list `installation.nodes` may omit empty nodes.
+  const existingNodeCount = installation.totalNodeCount
+  // The only cure that is tried is one node for each replica, which is what anti-affinity needs.
+  const maxReplicaCount = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
+  const doMoreNodesHelp =
+    maxReplicaCount > existingNodeCount && canAllPodsRun(maxReplicaCount, config, renderedChart)
+  const canApiStart = isApiUpWithoutFailure(installation, pods)
+  const canBeAccepted = canApiStart && doMoreNodesHelp
   return {
-    pods: pendingPods.map(({ name, workload }) => ({ name, part: workload.component })),
-    nodes,
-    needed: neededNodes,
-    starts,
-    survives: judgeApiSurvival('node', installation, pods) !== 'no',
-    isAccepted:
-      starts &&
-      neededNodes !== null &&
-      config.confirmedChecks.includes(buildAcceptedShortageId(nodes, neededNodes)),
+    pods: pendingPods.map(({ name, workload }) => ({ name, component: workload.component })),
+    nodes: existingNodeCount,
+    needed: doMoreNodesHelp ? maxReplicaCount : null,
+    starts: canApiStart,
+    survives: canApiSurviveFailure('node', installation, pods),
+    isAccepted: canBeAccepted && hasUserAcceptedShortage(config, existingNodeCount, maxReplicaCount),
   }
 }
 
-function canAllPodsRun(nodes: number, config: HostConfig, rendered: RenderedChart): boolean {
-  const installation = modelInstallation({ ...config, cluster: { ...config.cluster, nodes } }, rendered)
-  return (
-    installation !== null &&
-    placePods(installation.nodes, installation.workloads).every(({ node }) => node !== null)
-  )
+/** Simulates the scheduling again, on a host cluster with this many nodes. */
+function canAllPodsRun(nodeCount: number, config: ShortageConfig, renderedChart: RenderedChart): boolean {
+  const configWithMoreNodes = { ...config, cluster: { ...config.cluster, nodes: nodeCount } }
+  const installation = modelInstallation(configWithMoreNodes, renderedChart)
+  if (!installation) return false
+  return placePods(installation.nodes, installation.workloads).every(({ node }) => node !== null)
+}
+
+/** The state of the API in normal operation is the outcome of a failure in which no node fails. */
+function isApiUpWithoutFailure(installation: PlannedInstallation, pods: readonly Pod[]): boolean {
+  const { api } = predictFailureOutcome(installation, { nodes: [] }, pods)
+  return api.state !== 'down'
+}
+
+function hasUserAcceptedShortage(
+  config: ShortageConfig,
+  existingNodeCount: number,
+  neededNodeCount: number,
+): boolean {
+  const storedDecisionIds = config.confirmedChecks
+  return storedDecisionIds.includes(buildAcceptedShortageId(existingNodeCount, neededNodeCount))
 }

@@ -5,116 +5,165 @@ import {
   countMaxPodsPerDomain,
   type SchedulableNode,
   placePods,
+  type Pod,
   type SimulatedWorkload,
   countNodesPerZone,
   getFailureDomainName,
 } from './placement.ts'
 import { countPodsNeededForApi } from '../topology/availability.ts'
 
+// Judges whether the API of a virtual cluster survives the failure of a node or zone of the host cluster, and
+// whether that is certain. A placement rule is a pod anti-affinity or a topology spread constraint.
+
 /**
- * Whether the API survives the failure of any one node or zone. `always`: rules ensure it. `as placed`:
- * probably, but no rule keeps the pods where they are. `no`: the failure of some node or zone takes it down,
- * or can do so because the placement is left to chance.
+ * Whether the API survives the failure of any one node or zone. These values appear in the JSON output.
+ * - `always`: Placement rules ensure it.
+ * - `as placed`: It survives as the pods are placed now, but no placement rule keeps them there.
+ * - `no`: The failure of some node or zone takes the API down, or can do so because the placement is left to
+ *   chance.
+ */
+type ApiSurvival = 'always' | 'as placed' | 'no'
+
+/**
+ * Judges the failure of any one node or zone. Without `pods`, it assumes the placement right after the
+ * installation.
  */
 export function judgeApiSurvival(
   domainKind: FailureDomainKind,
   installation: InstallationOnHost,
   pods = placePods(installation.nodes, installation.workloads),
-): 'always' | 'as placed' | 'no' {
+): ApiSurvival {
   const { nodes, workloads } = installation
   const apiWorkloads = workloads.filter(({ component }) => component !== 'coredns')
   const apiPods = pods.filter(({ workload }) => workload.component !== 'coredns')
-  const usedDomains = new Set(
-    apiPods.flatMap(({ node }) => (node ? [getFailureDomainName(domainKind, node)] : [])),
-  )
-  const isApiUp = (failedNodes: readonly SchedulableNode[]): boolean => {
-    const { api } = predictFailureOutcome(
-      installation,
-      { nodes: failedNodes.map(({ name }) => name) },
-      apiPods,
-    )
-    return api.state === 'works' || api.state === 'partly'
-  }
-  // The API must be up without any failure, and after the failure of each domain that has one of its pods.
-  const survivesEachFailure =
-    isApiUp([]) &&
-    [...usedDomains].every((domain) =>
-      isApiUp(nodes.filter((node) => getFailureDomainName(domainKind, node) === domain)),
-    )
-  if (!survivesEachFailure) return 'no'
-  if (domainKind === 'zone' && apiWorkloads.some((workload) => isZoneSpreadLeftToChance(workload, nodes)))
-    return 'no'
-  const isEnsuredByRules = apiWorkloads.every((workload) => isKeptApart(workload, domainKind, nodes))
-  return isEnsuredByRules && apiPods.every(({ node }) => node) ? 'always' : 'as placed'
+  if (!isApiUpAfterEachFailure(domainKind, installation, apiPods)) return 'no'
+  const canPodsCrowdInOneZone =
+    domainKind === 'zone' && apiWorkloads.some((workload) => isZoneSpreadLeftToChance(workload, nodes))
+  if (canPodsCrowdInOneZone) return 'no'
+
+  const isEnsuredByPlacementRules = apiWorkloads.every((workload) => isKeptApart(workload, domainKind, nodes))
+  const areAllPodsScheduled = apiPods.every(({ node }) => node !== null)
+  return isEnsuredByPlacementRules && areAllPodsScheduled ? 'always' : 'as placed'
 }
 
 /**
- * Whether nothing spreads the pods over zones, and one zone has enough nodes for too many of them. A spread
- * constraint of any kind replaces the default ones of Kubernetes, which include the zones (kubernetes
- * pkg/scheduler/framework/plugins/podtopologyspread).
+ * Checks whether the API survives the failure of any one node or zone, at least as the pods are placed now.
+ * Without `pods`, it assumes the placement right after the installation.
+ */
+export function canApiSurviveFailure(
+  domainKind: FailureDomainKind,
+  installation: InstallationOnHost,
+  pods?: readonly Pod[],
+): boolean {
+  return judgeApiSurvival(domainKind, installation, pods) !== 'no'
+}
+
+/**
+ * The API must be up without any failure, and after the failure of each node or zone that has one of its
+ * pods.
+ */
+function isApiUpAfterEachFailure(
+  domainKind: FailureDomainKind,
+  installation: InstallationOnHost,
+  apiPods: readonly Pod[],
+): boolean {
+  const isApiUp = (failedNodes: readonly SchedulableNode[]): boolean => {
+    const failure = { nodes: failedNodes.map(({ name }) => name) }
+    const { api } = predictFailureOutcome(installation, failure, apiPods)
+    return api.state === 'works' || api.state === 'partly'
+  }
+  if (!isApiUp([])) return false
+
+  const usedDomainNames = new Set<string | null>()
+  for (const { node } of apiPods) {
+    if (node) usedDomainNames.add(getFailureDomainName(domainKind, node))
+  }
+  return [...usedDomainNames].every((domainName) => {
+    const domainNodes = installation.nodes.filter(
+      (node) => getFailureDomainName(domainKind, node) === domainName,
+    )
+    return isApiUp(domainNodes)
+  })
+}
+
+/**
+ * Checks whether nothing spreads the pods over zones, so that the largest zone can get so many of them that
+ * its failure takes the API down. A spread constraint of any kind replaces the default constraints of
+ * Kubernetes, which include the zones (kubernetes pkg/scheduler/framework/plugins/podtopologyspread).
  */
 export function isZoneSpreadLeftToChance(
   workload: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
 ): boolean {
   const { placementRules, replicaCount, usesDefaultSpreading } = workload
-  if (usesDefaultSpreading || placementRules.some(({ domainKind }) => domainKind === 'zone')) return false
-  const nodesPerZone = countNodesPerZone(nodes)
-  const podsInLargestZone = Math.max(...nodesPerZone) * Math.ceil(replicaCount / nodes.length)
-  const maxPodsInOneZone = Math.min(
-    replicaCount,
-    podsInLargestZone,
-    countMaxPodsPerDomain(workload, 'zone', nodes),
-  )
-  return nodesPerZone.length > 1 && replicaCount - maxPodsInOneZone < countPodsNeededForApi(workload)
+  const isSpreadOverZones =
+    usesDefaultSpreading || placementRules.some(({ domainKind }) => domainKind === 'zone')
+  if (isSpreadOverZones) return false
+  const nodeCountsOfZones = countNodesPerZone(nodes)
+  if (nodeCountsOfZones.length <= 1) return false
+
+  // This assumes that the pods are spread evenly over the nodes. With 3 pods on 6 nodes, each node gets at
+  // most 1 pod, so a zone with 2 nodes gets at most 2.
+  const maxPodsPerNode = Math.ceil(replicaCount / nodes.length)
+  const capacityOfLargestZone = Math.max(...nodeCountsOfZones) * maxPodsPerNode
+  const limitOfPlacementRules = countMaxPodsPerDomain(workload, 'zone', nodes)
+  const maxPodsInOneZone = Math.min(replicaCount, capacityOfLargestZone, limitOfPlacementRules)
+  return replicaCount - maxPodsInOneZone < countPodsNeededForApi(workload)
 }
 
-/** Whether strict rules always leave enough pods when one node or zone fails. */
+/**
+ * Checks whether the required placement rules always leave enough pods of a workload when one node or zone
+ * fails.
+ */
 export function isKeptApart(
   workload: SimulatedWorkload,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): boolean {
-  const withLastingRules = dropSuspendedRules(workload, domainKind, nodes)
-  const survivingPods = workload.replicaCount - countMaxPodsPerDomain(withLastingRules, domainKind, nodes)
-  return survivingPods >= countPodsNeededForApi(workload) && !isBlockedByTaintedNodes(workload, nodes)
+  const placementRules = listUpgradeProofRules(workload, domainKind, nodes)
+  const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
+  const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededForApi(workload)
+  return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
 }
 
 /**
- * Drops the constraints that do not hold while nodes are upgraded, because pods that move meanwhile do not
- * return. A constraint that honours taints ignores drained nodes. A zone constraint ignores a zone while its
- * only node is replaced, unless minDomains or the volumes prevent that.
+ * Lists the placement rules that also hold while the nodes are upgraded. Only these give a guarantee, because
+ * pods that crowd together during an upgrade stay there until a later failure hits them.
  */
-function dropSuspendedRules(
-  workload: SimulatedWorkload,
+function listUpgradeProofRules(
+  { placementRules, persistentVolumeScope, replicaCount }: SimulatedWorkload,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
-): SimulatedWorkload {
-  const { placementRules, persistentVolumeScope, replicaCount } = workload
-  const nodesPerZone = countNodesPerZone(nodes)
-  const isTiedByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'
-  const canLoseZone = domainKind === 'zone' && nodesPerZone.includes(1) && !isTiedByVolume
-  const isWeakZoneSpread = ({ kind, domainKind: domain, minDomains }: PlacementRule): boolean =>
-    kind === 'spread' && domain === 'zone' && minDomains < Math.min(nodesPerZone.length, replicaCount)
-  return {
-    ...workload,
-    placementRules: placementRules.filter(
-      (rule) => !rule.honorsTaints && !(canLoseZone && isWeakZoneSpread(rule)),
-    ),
-  }
+): readonly PlacementRule[] {
+  // A constraint that honours taints does not count a drained node, and lets its pod join the other pods.
+  const drainProofRules = placementRules.filter(({ honorsTaints }) => !honorsTaints)
+  if (domainKind !== 'zone') return drainProofRules
+
+  // While the only node of a zone is replaced, the scheduler does not count that zone. The pod then moves to
+  // another zone, unless its volume or a high enough minDomains makes it wait.
+  const nodeCountsOfZones = countNodesPerZone(nodes)
+  const hasZoneWithOneNode = nodeCountsOfZones.includes(1)
+  const isTiedToZoneByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'
+  if (!hasZoneWithOneNode || isTiedToZoneByVolume) return drainProofRules
+  const usedZoneCount = Math.min(nodeCountsOfZones.length, replicaCount)
+  const isSatisfiedByFewerZones = (rule: PlacementRule): boolean =>
+    rule.kind === 'spread' && rule.domainKind === 'zone' && rule.minDomains < usedZoneCount
+  return drainProofRules.filter((rule) => !isSatisfiedByFewerZones(rule))
 }
 
 /**
- * Whether some pods would stay Pending if the host has a tainted node, which strict spread constraints count
- * as empty.
+ * Checks whether some pods would stay Pending if the host cluster has a tainted node, which strict spread
+ * constraints count as an empty node.
  */
-export const isBlockedByTaintedNodes = (
+export function isBlockedByTaintedNodes(
   { placementRules, replicaCount, canSpreadCountTaintedNodes }: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
-): boolean =>
-  canSpreadCountTaintedNodes &&
-  placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
+): boolean {
+  if (!canSpreadCountTaintedNodes) return false
+  return placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
     const isStrictNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
     // Beside an empty node, each usable node can take only `skew` pods.
-    return isStrictNodeSpread && !honorsTaints && replicaCount > skew * nodes.length
+    const maxPodCount = skew * nodes.length
+    return isStrictNodeSpread && !honorsTaints && replicaCount > maxPodCount
   })
+}

@@ -4,8 +4,13 @@ import { predictFailureOutcome } from './failure.ts'
 import type { PlannedInstallation } from './installation.ts'
 import { drainAllNodes } from './node-upgrade.ts'
 import { placePods } from './placement.ts'
-import { isZoneSpreadLeftToChance, judgeApiSurvival, isBlockedByTaintedNodes } from './survival.ts'
-import { describeOutageLength } from './answers.ts'
+import {
+  canApiSurviveFailure,
+  isZoneSpreadLeftToChance,
+  judgeApiSurvival,
+  isBlockedByTaintedNodes,
+} from './survival.ts'
+import { describeOutageLength } from './outage-duration.ts'
 
 /**
  * Says in one sentence whether the API of a virtual cluster survives the failure of a node or zone, and how
@@ -21,47 +26,61 @@ export function summariseResilience(installation: PlannedInstallation): string {
 function describeSurvival(installation: PlannedInstallation): string {
   const schedulingProblem = describeUnscheduledPods(installation)
   if (schedulingProblem !== null) return schedulingProblem
-  // Survival is `always` if rules ensure it, `as placed` if it depends on where the pods happen to run, or
-  // `no`.
   const nodeSurvival = judgeApiSurvival('node', installation)
   if (nodeSurvival === 'always') return describeCertainSurvival(installation)
-  if (nodeSurvival === 'as placed') return describeLikelySurvival(installation)
+  const isSurvivalLeftToChance = nodeSurvival === 'as placed'
+  if (isSurvivalLeftToChance) return describeLikelySurvival(installation)
   return describeFirstOutage(installation)
 }
 
+/** The API is certain to survive the failure of a node, so the sentence adds what happens if a zone fails. */
 function describeCertainSurvival(installation: PlannedInstallation): string {
-  if (installation.zones.length < 2) return t`Survives the failure of any node`
+  const { nodes, zones, workloads } = installation
+  if (zones.length < 2) return t`Survives the failure of any node`
   const zoneSurvival = judgeApiSurvival('zone', installation)
   if (zoneSurvival === 'always') return t`Survives the failure of any node or zone`
-  if (zoneSurvival === 'as placed')
-    return staysSpreadAfterUpgrade('zone', installation)
+  const isZoneSurvivalLikely = zoneSurvival === 'as placed'
+  if (isZoneSurvivalLikely) {
+    return canSurviveAfterNodeUpgrade('zone', installation)
       ? t`Survives the failure of any node, and probably of a zone`
       : t`Survives the failure of any node, and of a zone at least until nodes are upgraded`
-  return installation.workloads.some(
-    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, installation.nodes),
+  }
+  const canPodsCrowdInOneZone = workloads.some(
+    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, nodes),
   )
+  return canPodsCrowdInOneZone
     ? t`Survives the failure of any node, but perhaps not of a zone`
     : t`Survives the failure of any node, but not of a zone`
 }
 
+/**
+ * The API survives the failure of a node as the pods are placed now, so the sentence says why that is not
+ * certain.
+ */
 function describeLikelySurvival(installation: PlannedInstallation): string {
   const { nodes, workloads } = installation
-  if (
-    workloads.some((workload) => workload.component !== 'coredns' && isBlockedByTaintedNodes(workload, nodes))
+  const canTaintedNodesBlockPods = workloads.some(
+    (workload) => workload.component !== 'coredns' && isBlockedByTaintedNodes(workload, nodes),
   )
+  if (canTaintedNodesBlockPods) {
     return t`Probably survives a node failure, but pods stay Pending if the host has tainted nodes`
-  return staysSpreadAfterUpgrade('node', installation)
+  }
+  return canSurviveAfterNodeUpgrade('node', installation)
     ? t`Probably survives a node failure, but no rule spreads the pods`
     : t`Survives a node failure, but perhaps not after nodes are upgraded`
 }
 
-/** Whether the pods are still spread after all nodes have been drained once. Nothing moves them back. */
-function staysSpreadAfterUpgrade(domainKind: FailureDomainKind, installation: PlannedInstallation): boolean {
-  const { nodes, workloads } = installation
-  return (
-    judgeApiSurvival(domainKind, installation, drainAllNodes(nodes, placePods(nodes, workloads)).pods) !==
-    'no'
-  )
+/**
+ * Checks whether the API still survives the failure of a node or zone after all nodes have been drained once.
+ * Nothing moves the drained pods back.
+ */
+function canSurviveAfterNodeUpgrade(
+  domainKind: FailureDomainKind,
+  installation: PlannedInstallation,
+): boolean {
+  const initialPods = placePods(installation.nodes, installation.workloads)
+  const podsAfterUpgrade = drainAllNodes(installation.nodes, initialPods).pods
+  return canApiSurviveFailure(domainKind, installation, podsAfterUpgrade)
 }
 
 /**
@@ -69,28 +88,36 @@ function staysSpreadAfterUpgrade(domainKind: FailureDomainKind, installation: Pl
  */
 function describeUnscheduledPods(installation: PlannedInstallation): string | null {
   const { nodes, workloads } = installation
-  if (workloads.some(({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 0))
-    return t`The control plane has 0 replicas`
-  const { api, pending } = predictFailureOutcome(installation, { nodes: [] }, placePods(nodes, workloads))
-  if (api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
-  if (pending.length === 0) return null
-  return pending.length === 1 ? t`1 pod cannot be scheduled` : t`${pending.length} pods cannot be scheduled`
+  const isScaledToZero = workloads.some(
+    ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 0,
+  )
+  if (isScaledToZero) return t`The control plane has 0 replicas`
+  const noFailure = { nodes: [] }
+  const outcome = predictFailureOutcome(installation, noFailure, placePods(nodes, workloads))
+  if (outcome.api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
+  const pendingPodCount = outcome.pending.length
+  if (pendingPodCount === 0) return null
+  return pendingPodCount === 1 ? t`1 pod cannot be scheduled` : t`${pendingPodCount} pods cannot be scheduled`
 }
 
-/** The first node whose failure takes the API down, and for how long. */
+/** Names the first node whose failure takes the API down, and says for how long. */
 function describeFirstOutage(installation: PlannedInstallation): string {
   const { nodes, workloads } = installation
   const pods = placePods(nodes, workloads)
-  for (const { name: node } of nodes) {
-    const { api } = predictFailureOutcome(installation, { nodes: [node] }, pods)
-    if (api.state === 'lost') return t`If node ${node} fails, all data is lost: there is no persistent volume`
+  for (const { name: nodeName } of nodes) {
+    const { api } = predictFailureOutcome(installation, { nodes: [nodeName] }, pods)
+    const isDataLost = api.state === 'lost'
+    if (isDataLost) return t`If node ${nodeName} fails, all data is lost: there is no persistent volume`
     if (api.state !== 'down') continue
-    // `hand` means that only a manual step ends the outage.
+
     const failedNodeCount = 1
-    const duration = api.until === 'hand' ? t`until you act` : describeOutageLength(api, failedNodeCount)
-    return workloads.every(({ component, replicaCount }) => component === 'coredns' || replicaCount === 1)
+    const isManualStepNeeded = api.until === 'hand'
+    const duration = isManualStepNeeded ? t`until you act` : describeOutageLength(api, failedNodeCount)
+    const apiWorkloads = workloads.filter(({ component }) => component !== 'coredns')
+    const hasOnlySingleReplicas = apiWorkloads.every(({ replicaCount }) => replicaCount === 1)
+    return hasOnlySingleReplicas
       ? t`If its node fails, the API is unavailable ${duration}`
-      : t`If node ${node} fails, the API is unavailable ${duration}`
+      : t`If node ${nodeName} fails, the API is unavailable ${duration}`
   }
   return t`Survives the failure of any node`
 }

@@ -31,12 +31,18 @@ const container = (requests: JsonObject, rest: JsonObject = {}): JsonObject => (
 
 test('the default has a control plane with a volume claim, and CoreDNS', async () => {
   const result = await of({})
-  expect(result).toMatchObject({ pods: 2, nodes: 1, zones: 1, storage: 5 * gibi, ephemeral: gibi })
+  expect(result).toMatchObject({
+    pods: 2,
+    requiredNodeCount: 1,
+    requiredZoneCount: 1,
+    storage: 5 * gibi,
+    ephemeral: gibi,
+  })
   expect(result.cpu).toBeCloseTo(0.22)
   expect(result.memory).toBe(320 * mebi)
   expect(result.workloads.map(({ name, origin }) => `${name} ${origin}`)).toEqual([
     'my-vcluster chart',
-    'coredns tenant',
+    'coredns control-plane',
   ])
   expect(result.workloads[0]?.claims).toEqual([{ name: 'data', size: 5 * gibi, storageClass: null }])
 })
@@ -66,7 +72,7 @@ test('control plane and etcd are multiplied by their replicas', async () => {
     resources: { requests: { cpu: '500m', memory: '1Gi' } },
   }
   const result = await of({ controlPlane: { backingStore: { etcd }, statefulSet } })
-  expect(result).toMatchObject({ pods: 6, nodes: 1, storage: 15 * gibi })
+  expect(result).toMatchObject({ pods: 6, requiredNodeCount: 1, storage: 15 * gibi })
   expect(result.cpu).toBeCloseTo(2 * 0.5 + 3 * 0.02 + 0.02)
   expect(result.memory).toBeCloseTo(2 * gibi + 3 * 150 * mebi + 64 * mebi)
 })
@@ -98,33 +104,37 @@ test.each([
   [
     'required anti-affinity by host',
     apart('own', host),
-    { nodes: 3, zones: 1, advised: { nodes: 4, zones: 1 } },
+    { requiredNodeCount: 3, requiredZoneCount: 1, recommendedCounts: { nodes: 4, zones: 1 } },
   ],
   [
     'required anti-affinity by zone',
     apart('own', zone),
-    { nodes: 3, zones: 3, advised: { nodes: 4, zones: 3 } },
+    { requiredNodeCount: 3, requiredZoneCount: 3, recommendedCounts: { nodes: 4, zones: 3 } },
   ],
   [
     'anti-affinity to other pods',
     apart('else', host),
-    { nodes: 1, zones: 1, advised: { nodes: 1, zones: 1 } },
+    { requiredNodeCount: 1, requiredZoneCount: 1, recommendedCounts: { nodes: 1, zones: 1 } },
   ],
-  ['a strict spread', spread({}), { nodes: 1, zones: 1, advised: { nodes: 1, zones: 3 } }],
+  [
+    'a strict spread',
+    spread({}),
+    { requiredNodeCount: 1, requiredZoneCount: 1, recommendedCounts: { nodes: 1, zones: 3 } },
+  ],
   [
     'a strict spread with minDomains',
     spread({ minDomains: 2 }),
-    { nodes: 2, zones: 2, advised: { nodes: 3, zones: 3 } },
+    { requiredNodeCount: 2, requiredZoneCount: 2, recommendedCounts: { nodes: 3, zones: 3 } },
   ],
   [
     'minDomains above the number of pods',
     spread({ minDomains: 9 }),
-    { nodes: 3, zones: 3, advised: { nodes: 4, zones: 3 } },
+    { requiredNodeCount: 3, requiredZoneCount: 3, recommendedCounts: { nodes: 4, zones: 3 } },
   ],
   [
     'a loose spread',
     spread({ whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 }),
-    { nodes: 1, zones: 1, advised: { nodes: 1, zones: 1 } },
+    { requiredNodeCount: 1, requiredZoneCount: 1, recommendedCounts: { nodes: 1, zones: 1 } },
   ],
 ])('%s for three pods', (_, pod, expected) =>
   expect(computeFootprint([pods(3, pod)])).toMatchObject(expected),
@@ -178,8 +188,8 @@ test('without manifests, everything is 0', () =>
     cpu: 0,
     memory: 0,
     storage: 0,
-    nodes: 0,
-    zones: 0,
+    requiredNodeCount: 0,
+    requiredZoneCount: 0,
     workloads: [],
   }))
 

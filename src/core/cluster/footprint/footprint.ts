@@ -1,5 +1,4 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { readPlacementRules } from '../topology/placement.ts'
 import { type ContainerRole, getContainerRole, computeContainerPeak } from '../topology/pod-peak.ts'
 import { buildBackupClaims } from '../topology/host-manifests.ts'
 import {
@@ -11,44 +10,184 @@ import {
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import {
+  countNeededNodesAndZones,
+  listSpreadNeeds,
+  type NodeAndZoneCounts,
+  type SpreadNeed,
+} from './needed-nodes.ts'
 
 // Computes the footprint of an idle virtual cluster on its host cluster: the pods, CPU, memory, storage,
-// nodes and zones that it needs. Start reading at `computeFootprint`, at the end.
+// nodes and zones that it needs.
 
-interface ClaimFootprint {
-  readonly name: string
-  /** Bytes. */
-  readonly size: number
-  /** Null: the default storage class of the host cluster. */
-  readonly storageClass: string | null
-}
-
-/** Reads a volume claim or claim template. */
-function readClaim(claim: Json): ClaimFootprint {
-  return {
-    name: read.string(claim, ['metadata', 'name']),
-    size: quantityToNumber(read.object(claim, ['spec', 'resources', 'requests'])['storage']) ?? 0,
-    storageClass: read.string(claim, ['spec', 'storageClassName']) || null,
-  }
+/**
+ * What an idle virtual cluster uses on the host cluster. `cpu`, `memory` and `ephemeral` are the total
+ * requests.
+ */
+export interface Footprint extends ResourceTotals, NodeAndZoneCounts {
+  /** The number of pods. */
+  readonly pods: number
+  /** The total limits. A resource is null if any container has no limit for it. */
+  readonly limits: ResourceTotals<number | null>
+  /** The total size of all volume claims, in bytes. */
+  readonly storage: number
+  readonly workloads: readonly WorkloadFootprint[]
+  /** The claims that belong to no workload: those of the user's own manifests, and the one for backups. */
+  readonly claims: readonly ClaimFootprint[]
+  readonly uncounted: readonly UncountedObject[]
 }
 
 /** CPU in cores, memory and ephemeral storage in bytes. */
-interface Amounts<Amount = number> {
+interface ResourceTotals<Amount = number> {
   readonly cpu: Amount
   readonly memory: Amount
   readonly ephemeral: Amount
 }
 
+type ResourceName = keyof ResourceTotals
+
+interface WorkloadFootprint {
+  readonly kind: string
+  readonly name: string
+  /**
+   * Helm renders the workloads of the chart. The control plane creates CoreDNS and syncs it to the host
+   * cluster.
+   */
+  readonly origin: 'chart' | 'control-plane'
+  readonly replicas: number
+  readonly pod: PodFootprint
+  /** Each replica has its own claims from these templates. */
+  readonly claims: readonly ClaimFootprint[]
+  /** The claims that the pods mount by name. */
+  readonly mountedClaimNames: readonly string[]
+  readonly demands: readonly SpreadNeed[]
+}
+
+interface PodFootprint {
+  /** Init containers come first, in order. */
+  readonly containers: readonly ContainerFootprint[]
+  /** What the scheduler reserves for the pod. */
+  readonly requests: ResourceTotals
+  /** A resource is null if any container has no limit for it. */
+  readonly limits: ResourceTotals<number | null>
+}
+
 interface ContainerFootprint {
   readonly name: string
   readonly role: ContainerRole
-  readonly requests: Amounts
-  /** Null: no limit. */
-  readonly limits: Amounts<number | null>
+  readonly requests: ResourceTotals
+  /** A resource is null if it has no limit. */
+  readonly limits: ResourceTotals<number | null>
 }
 
-/** Requests and limits of a container. If only a limit is set, Kubernetes uses it as the request. */
-function readContainer(container: Json, { isInit }: { readonly isInit: boolean }): ContainerFootprint {
+interface ClaimFootprint {
+  readonly name: string
+  /** The size in bytes. */
+  readonly size: number
+  /** It is null for the default storage class of the host cluster. */
+  readonly storageClass: string | null
+}
+
+/**
+ * An object that the totals do not include: an existing claim, a workload without a fixed number of pods, or
+ * a load balancer.
+ */
+interface UncountedObject {
+  readonly kind: 'DaemonSet' | 'Job' | 'CronJob' | 'LoadBalancer' | 'PersistentVolumeClaim'
+  readonly name: string
+}
+
+type PodContainers = Pick<Workload, 'containers' | 'initContainers'>
+
+const kindsWithFixedPodCount: ReadonlySet<unknown> = new Set([
+  'StatefulSet',
+  'Deployment',
+  'ReplicaSet',
+  'Pod',
+])
+
+/**
+ * Adds up the rendered workloads and CoreDNS, which only the effective values describe. This is a minimum: it
+ * excludes the pods of tenants, and claims and pods that controllers of the host cluster add.
+ */
+export function computeFootprint(manifests: readonly Manifest[], effective: JsonObject = {}): Footprint {
+  const objects = manifests.map(({ object }) => object).filter((object) => object !== null)
+  const workloads = measureWorkloads(objects, effective)
+  const claimObjects = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
+  const controlPlane = findControlPlaneWorkload(manifests)
+  const backupClaims = controlPlane ? buildBackupClaims(effective, controlPlane.name) : []
+  const separateClaims = [...claimObjects, ...backupClaims].map(measureClaim)
+  const claimBytesPerWorkload = workloads.map(({ replicas, claims }) => replicas * sumClaimBytes(claims))
+  const spreadNeeds = workloads.flatMap((workload) => workload.demands)
+  const hasPods = workloads.some(({ replicas }) => replicas > 0)
+  return {
+    pods: sum(workloads.map(({ replicas }) => replicas)),
+    ...computeForEachResource((resource) => sumRequests(workloads, resource)),
+    limits: computeForEachResource((resource) => sumLimits(workloads, resource)),
+    storage: sum(claimBytesPerWorkload) + sumClaimBytes(separateClaims),
+    ...countNeededNodesAndZones(spreadNeeds, { hasPods }),
+    workloads,
+    claims: separateClaims,
+    uncounted: [...listExistingClaims(claimObjects, workloads), ...listUncountedRenderedObjects(objects)],
+  }
+}
+
+/** Returns what the scheduler reserves for a pod. */
+export function sumPodRequests(pod: PodContainers): ResourceTotals {
+  return measurePod(pod).requests
+}
+
+function measureWorkloads(
+  objects: readonly JsonObject[],
+  effective: JsonObject,
+): readonly WorkloadFootprint[] {
+  // If nothing is rendered, there is no control plane that could start CoreDNS either.
+  if (objects.length === 0) return []
+  const chartWorkloads = objects
+    .filter(({ kind }) => kindsWithFixedPodCount.has(kind))
+    .map((object) => measureWorkload(readAsWorkload(object), 'chart'))
+  const coredns = findCorednsSyncedToHost(effective)
+  return coredns ? [...chartWorkloads, measureWorkload(coredns, 'control-plane')] : chartWorkloads
+}
+
+function measureWorkload(workload: Workload, origin: WorkloadFootprint['origin']): WorkloadFootprint {
+  const mountedClaimNames = read
+    .list(workload.podSpec, ['volumes'])
+    .map((volume) => read.string(volume, ['persistentVolumeClaim', 'claimName']))
+    .filter((name) => name !== '')
+  return {
+    kind: workload.kind,
+    name: workload.name,
+    origin,
+    replicas: workload.replicas,
+    pod: measurePod(workload),
+    claims: workload.claimTemplates.map(measureClaim),
+    mountedClaimNames,
+    demands: listSpreadNeeds(workload),
+  }
+}
+
+/** A pod needs the most that its containers use at the same time, during or after initialisation. */
+function measurePod({ initContainers, containers: mainContainers }: PodContainers): PodFootprint {
+  const containers = [
+    ...initContainers.map((container) => measureContainer(container, { isInit: true })),
+    ...mainContainers.map((container) => measureContainer(container, { isInit: false })),
+  ]
+  const computePodRequest = (resource: ResourceName): number =>
+    computeContainerPeak(containers, ({ requests }) => requests[resource]) ?? 0
+  const computePodLimit = (resource: ResourceName): number | null =>
+    computeContainerPeak(containers, ({ limits }) => limits[resource])
+  return {
+    containers,
+    requests: computeForEachResource(computePodRequest),
+    limits: computeForEachResource(computePodLimit),
+  }
+}
+
+/**
+ * Reads the requests and limits of a container. If only a limit is set, Kubernetes uses it as the request.
+ */
+function measureContainer(container: Json, { isInit }: { readonly isInit: boolean }): ContainerFootprint {
   const resources = read.object(container, ['resources'])
   const readLimit = (name: string): number | null =>
     quantityToNumber(read.object(resources, ['limits'])[name])
@@ -66,237 +205,68 @@ function readContainer(container: Json, { isInit }: { readonly isInit: boolean }
   }
 }
 
-/** Why a workload needs or prefers more than one node or zone. */
-interface SpreadDemand {
-  readonly domain: 'node' | 'zone'
-  /** Pods stay Pending without it; otherwise they only run closer together. */
-  readonly isRequired: boolean
-  readonly by: 'anti-affinity' | 'spread'
-  /** Number of nodes or zones. */
-  readonly count: number
-}
-
-/**
- * How many nodes or zones the anti-affinity and spread constraints of a pod require; empty if one node is
- * enough. A spread constraint distributes pods over existing domains, so it requires several only with
- * `minDomains` (kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints).
- */
-const listSpreadDemands = (workload: Workload): readonly SpreadDemand[] =>
-  readPlacementRules(workload)
-    .flatMap(({ kind, domainKind: domain, isRequired, skew, minDomains }): readonly SpreadDemand[] => {
-      // `apart` is pod anti-affinity: each replica needs a domain of its own.
-      if (kind === 'apart')
-        return [{ domain, isRequired: isRequired, by: 'anti-affinity', count: workload.replicas }]
-      const count = Math.ceil(workload.replicas / skew)
-      const preference: SpreadDemand = { domain, isRequired: false, by: 'spread', count }
-      return isRequired
-        ? [preference, { ...preference, isRequired: true, count: Math.min(minDomains, count) }]
-        : [preference]
-    })
-    .filter(({ count }) => count > 1)
-
-interface PodFootprint {
-  /** Init containers first, in order. */
-  readonly containers: readonly ContainerFootprint[]
-  /** What the scheduler reserves for the pod. */
-  readonly requests: Amounts
-  /** Null: at least one container has no limit. */
-  readonly limits: Amounts<number | null>
-}
-
-const mapAmounts = <Amount>(getAmount: (name: keyof Amounts) => Amount): Amounts<Amount> => ({
-  cpu: getAmount('cpu'),
-  memory: getAmount('memory'),
-  ephemeral: getAmount('ephemeral'),
-})
-
-type Containers = Pick<Workload, 'containers' | 'initContainers'>
-
-function measurePod({ initContainers, containers: mainContainers }: Containers): PodFootprint {
-  const containers = [
-    ...initContainers.map((container) => readContainer(container, { isInit: true })),
-    ...mainContainers.map((container) => readContainer(container, { isInit: false })),
-  ]
+/** Reads a volume claim or claim template. */
+function measureClaim(claim: Json): ClaimFootprint {
   return {
-    containers,
-    requests: mapAmounts((name) => computeContainerPeak(containers, ({ requests }) => requests[name]) ?? 0),
-    limits: mapAmounts((name) => computeContainerPeak(containers, ({ limits }) => limits[name])),
+    name: read.string(claim, ['metadata', 'name']),
+    size: quantityToNumber(read.object(claim, ['spec', 'resources', 'requests'])['storage']) ?? 0,
+    storageClass: read.string(claim, ['spec', 'storageClassName']) || null,
   }
 }
 
-/** What the scheduler reserves for a pod. */
-export const sumPodRequests = (pod: Containers): Amounts => measurePod(pod).requests
-
-interface WorkloadFootprint {
-  readonly kind: string
-  readonly name: string
-  /** `chart`: rendered by Helm. `tenant`: created by the control plane and synced to the host. */
-  readonly origin: 'chart' | 'tenant'
-  readonly replicas: number
-  readonly pod: PodFootprint
-  /** Each replica has its own claims. */
-  readonly claims: readonly ClaimFootprint[]
-  /** Mounted claims that the workload does not create. */
-  readonly mounted: readonly string[]
-  readonly demands: readonly SpreadDemand[]
+function computeForEachResource<Amount>(
+  computeAmount: (resource: ResourceName) => Amount,
+): ResourceTotals<Amount> {
+  return { cpu: computeAmount('cpu'), memory: computeAmount('memory'), ephemeral: computeAmount('ephemeral') }
 }
 
-/** Workloads with a fixed number of pods. */
-const fixedSizeKinds: ReadonlySet<unknown> = new Set(['StatefulSet', 'Deployment', 'ReplicaSet', 'Pod'])
-
-const measureWorkload = (workload: Workload, origin: WorkloadFootprint['origin']): WorkloadFootprint => ({
-  kind: workload.kind,
-  name: workload.name,
-  origin,
-  replicas: workload.replicas,
-  pod: measurePod(workload),
-  claims: workload.claimTemplates.map(readClaim),
-  mounted: read
-    .list(workload.podSpec, ['volumes'])
-    .map((volume) => read.string(volume, ['persistentVolumeClaim', 'claimName']))
-    .filter((name) => name !== ''),
-  demands: listSpreadDemands(workload),
-})
-
-interface NodeCounts {
-  /** With fewer nodes or zones, pods stay Pending. */
-  readonly nodes: number
-  readonly zones: number
-  /**
-   * One more node if replicas must run on different nodes, so that one can be drained; and the zones that
-   * pods prefer.
-   */
-  readonly advised: { readonly nodes: number; readonly zones: number }
+function sumRequests(workloads: readonly WorkloadFootprint[], resource: ResourceName): number {
+  return sum(workloads.map(({ replicas, pod }) => replicas * pod.requests[resource]))
 }
 
-/** A quorum needs 3 zones to survive the failure of one. More replicas share them. */
-const usefulZones = 3
-
-/** Required and preferred nodes and zones; 0 if nothing runs. */
-function countNeededNodes(workloads: readonly WorkloadFootprint[]): NodeCounts {
-  const demands = workloads.flatMap((workload) => workload.demands)
-  const findMaxDemand = (fits: (demand: SpreadDemand) => boolean): number =>
-    Math.max(
-      workloads.some(({ replicas }) => replicas > 0) ? 1 : 0,
-      ...demands.filter(fits).map((demand) => demand.count),
-    )
-  const zones = findMaxDemand(({ isRequired, domain }) => isRequired && domain === 'zone')
-  const nodes = Math.max(
-    zones,
-    findMaxDemand(({ isRequired, domain }) => isRequired && domain === 'node'),
-  )
-  const preferredZones = Math.min(
-    usefulZones,
-    findMaxDemand(({ domain }) => domain === 'zone'),
-  )
-  const preferredNodes = findMaxDemand(({ domain }) => domain === 'node')
-  return {
-    nodes,
-    zones,
-    advised: {
-      nodes: nodes > 1 ? Math.max(nodes + 1, preferredNodes) : preferredNodes,
-      zones: Math.max(zones, preferredZones),
-    },
-  }
-}
-
-/** A rendered object that the totals do not include. */
-interface UncountedObject {
-  readonly kind: 'DaemonSet' | 'Job' | 'CronJob' | 'LoadBalancer' | 'PersistentVolumeClaim'
-  readonly name: string
-}
-
-/**
- * Objects that the totals do not include: existing claims, pods whose number depends on the cluster, and load
- * balancers.
- */
-function listUncountedObjects(
-  objects: readonly JsonObject[],
-  workloads: readonly WorkloadFootprint[],
-): readonly UncountedObject[] {
-  const renderedClaimNames = new Set(
-    objects
-      .filter(({ kind }) => kind === 'PersistentVolumeClaim')
-      .map((object) => read.string(object, ['metadata', 'name'])),
-  )
-  const existingClaimNames = workloads
-    .flatMap((workload) => workload.mounted)
-    .filter((name) => !renderedClaimNames.has(name))
-  return [
-    ...[...new Set(existingClaimNames)].map((name) => ({ kind: 'PersistentVolumeClaim', name }) as const),
-    ...objects.flatMap((object) => {
-      const kind = findUncountedKind(object)
-      return kind ? [{ kind, name: read.string(object, ['metadata', 'name']) }] : []
-    }),
-  ]
-}
-
-function findUncountedKind(object: JsonObject): UncountedObject['kind'] | null {
-  const { kind } = object
-  if (kind === 'DaemonSet' || kind === 'Job' || kind === 'CronJob') return kind
-  return kind === 'Service' && read.string(object, ['spec', 'type']) === 'LoadBalancer'
-    ? 'LoadBalancer'
-    : null
-}
-
-/** What an idle virtual cluster uses on the host cluster: pods, requests, claims and the nodes for them. */
-export interface Footprint extends Amounts, NodeCounts {
-  readonly pods: number
-  /** Total limits; null if any container has none. */
-  readonly limits: Amounts<number | null>
-  /** Total size of all claims, in bytes. */
-  readonly storage: number
-  readonly workloads: readonly WorkloadFootprint[]
-  /** Separate claims: those of the user's own manifests, and the one for backups. */
-  readonly claims: readonly ClaimFootprint[]
-  readonly uncounted: readonly UncountedObject[]
-}
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
-
-function sumRequests(workloads: readonly WorkloadFootprint[], name: keyof Amounts): number {
-  return sum(workloads.map(({ replicas, pod }) => replicas * pod.requests[name]))
-}
-
-function sumLimits(workloads: readonly WorkloadFootprint[], name: keyof Amounts): number | null {
+/** Returns null if a running pod has no limit for the resource. */
+function sumLimits(workloads: readonly WorkloadFootprint[], resource: ResourceName): number | null {
   let total = 0
   for (const { replicas, pod } of workloads) {
-    const limitPerPod = replicas === 0 ? 0 : pod.limits[name]
+    if (replicas === 0) continue
+    const limitPerPod = pod.limits[resource]
     if (limitPerPod === null) return null
     total += replicas * limitPerPod
   }
   return total
 }
 
-/**
- * Adds up the rendered workloads and CoreDNS, which only the effective values describe. This is a minimum: it
- * excludes workload pods, and claims and pods that controllers of the host cluster add.
- */
-export function computeFootprint(manifests: readonly Manifest[], effective: JsonObject = {}): Footprint {
-  const objects = manifests.map(({ object }) => object).filter((object) => object !== null)
-  const controlPlane = findControlPlaneWorkload(manifests)
-  const coredns = objects.length > 0 ? findCorednsSyncedToHost(effective) : null
-  const workloads = [
-    ...objects
-      .filter(({ kind }) => fixedSizeKinds.has(kind))
-      .map((object) => measureWorkload(readAsWorkload(object), 'chart')),
-    ...(coredns ? [measureWorkload(coredns, 'tenant')] : []),
-  ]
-  const claims = [
-    ...objects.filter(({ kind }) => kind === 'PersistentVolumeClaim'),
-    ...(controlPlane ? buildBackupClaims(effective, controlPlane.name) : []),
-  ].map(readClaim)
-  const claimBytesPerWorkload = workloads.map(
-    (workload) => workload.replicas * sum(workload.claims.map(({ size }) => size)),
-  )
-  return {
-    pods: sum(workloads.map(({ replicas }) => replicas)),
-    ...mapAmounts((name) => sumRequests(workloads, name)),
-    limits: mapAmounts((name) => sumLimits(workloads, name)),
-    storage: sum(claimBytesPerWorkload) + sum(claims.map(({ size }) => size)),
-    ...countNeededNodes(workloads),
-    workloads,
-    claims,
-    uncounted: listUncountedObjects(objects, workloads),
+function sumClaimBytes(claims: readonly ClaimFootprint[]): number {
+  return sum(claims.map(({ size }) => size))
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, value) => total + value, 0)
+}
+
+/** Lists the claims that pods mount but the chart does not render, so that they must already exist. */
+function listExistingClaims(
+  renderedClaims: readonly JsonObject[],
+  workloads: readonly WorkloadFootprint[],
+): readonly UncountedObject[] {
+  const renderedNames = new Set(renderedClaims.map((claim) => read.string(claim, ['metadata', 'name'])))
+  const mountedNames = new Set(workloads.flatMap((workload) => workload.mountedClaimNames))
+  const existingNames = [...mountedNames].filter((name) => !renderedNames.has(name))
+  return existingNames.map((name) => ({ kind: 'PersistentVolumeClaim', name }))
+}
+
+function listUncountedRenderedObjects(objects: readonly JsonObject[]): readonly UncountedObject[] {
+  const uncountedObjects: UncountedObject[] = []
+  for (const object of objects) {
+    const kind = findUncountedKind(object)
+    if (kind) uncountedObjects.push({ kind, name: read.string(object, ['metadata', 'name']) })
   }
+  return uncountedObjects
+}
+
+function findUncountedKind(object: JsonObject): UncountedObject['kind'] | null {
+  const { kind } = object
+  if (kind === 'DaemonSet' || kind === 'Job' || kind === 'CronJob') return kind
+  const isLoadBalancer = kind === 'Service' && read.string(object, ['spec', 'type']) === 'LoadBalancer'
+  return isLoadBalancer ? 'LoadBalancer' : null
 }

@@ -50,13 +50,15 @@ export const runningColumns = {
   IMAGES: '.spec.template.spec.containers[*].image',
 } as const
 
-/** The kinds that each command lists. */
+/** What follows `kubectl get` in the command that describes the host cluster. */
 export const hostKinds =
   'nodes,storageclasses,csidrivers,priorityclasses,ingressclasses,runtimeclasses,namespaces,resourcequotas,limitranges'
+
+/** What follows `kubectl get` in the command that lists the running virtual clusters. */
 export const runningKinds = 'statefulsets,deployments,pods,persistentvolumeclaims'
 
 /** Checks whether a table has all columns of one of the two commands. */
 export const hasColumns = (
   columns: ReadonlySet<string>,
-  expected: typeof hostColumns | typeof runningColumns,
-): boolean => Object.keys(expected).every((name) => columns.has(name))
+  commandColumns: typeof hostColumns | typeof runningColumns,
+): boolean => Object.keys(commandColumns).every((name) => columns.has(name))

@@ -4,7 +4,6 @@ import { hostColumns, hostKinds, runningColumns, runningKinds } from './columns.
 // The kubectl commands that the user runs so that the wizard can read facts about the host cluster from their
 // output.
 
-/** A command that only reads the cluster. */
 export interface ReadingCommand {
   readonly program: 'kubectl'
   readonly args: readonly string[]
@@ -12,30 +11,13 @@ export interface ReadingCommand {
   readonly text: string
 }
 
-/**
- * Quotes with double quotes, within which no shell changes the characters used here. `command` from
- * `core/text/shell` does not fit: it uses single quotes, which cmd does not know and the columns contain.
- */
-function quoteForAnyShell(word: string): string {
-  const isPlainWord = /^[\w,-]+$/.test(word)
-  return isPlainWord ? word : `"${word}"`
-}
-
-const buildReadingCommand = (...args: readonly string[]): ReadingCommand => ({
-  program: 'kubectl',
-  args,
-  text: ['kubectl', ...args.map(quoteForAnyShell)].join(' '),
-})
-
-const formatColumnsOption = (columns: Readonly<Record<string, string>>): string =>
-  `custom-columns=${Object.entries(columns)
-    .map(([name, path]) => `${name}:${path}`)
-    .join(',')}`
+/** Matches a word that needs no quotes, such as `nodes,pods` or `-A`. */
+const plainWordPattern = /^[\w,-]+$/
 
 /** The two commands whose output contains all facts. They read no Secrets. */
 export const hostCommands = {
-  host: buildReadingCommand('get', hostKinds, '-A', '-o', formatColumnsOption(hostColumns)),
-  running: buildReadingCommand(
+  host: buildReadOnlyCommand('get', hostKinds, '-A', '-o', formatColumnsOption(hostColumns)),
+  running: buildReadOnlyCommand(
     'get',
     runningKinds,
     '-A',
@@ -46,9 +28,33 @@ export const hostCommands = {
   ),
 } as const
 
-/** Adds `--context` to a command. */
-export const selectContext = ({ program, args, text }: ReadingCommand, context: string): ReadingCommand => ({
-  program,
-  args: [...args, `--context=${context}`],
-  text: `${text} --context=${shellQuote(context)}`,
-})
+/**
+ * Adds `--context` to a command. The name of a context can contain any character, so it gets the usual single
+ * quotes if it needs quotes.
+ */
+export function selectContext({ program, args, text }: ReadingCommand, context: string): ReadingCommand {
+  return {
+    program,
+    args: [...args, `--context=${context}`],
+    text: `${text} --context=${shellQuote(context)}`,
+  }
+}
+
+function buildReadOnlyCommand(...args: readonly string[]): ReadingCommand {
+  return { program: 'kubectl', args, text: ['kubectl', ...args.map(quoteForAnyShell)].join(' ') }
+}
+
+/**
+ * Quotes our own arguments with double quotes, within which no shell changes the characters that they
+ * contain. The usual single quotes do not work for them: cmd does not know single quotes, and the columns
+ * contain some.
+ */
+function quoteForAnyShell(word: string): string {
+  return plainWordPattern.test(word) ? word : `"${word}"`
+}
+
+/** Returns `custom-columns=KIND:.kind,NAME:.metadata.name` for these two columns. */
+function formatColumnsOption(jsonPathsByTitle: Readonly<Record<string, string>>): string {
+  const columns = Object.entries(jsonPathsByTitle).map(([title, jsonPath]) => `${title}:${jsonPath}`)
+  return `custom-columns=${columns.join(',')}`
+}

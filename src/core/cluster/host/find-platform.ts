@@ -1,9 +1,16 @@
 import type { Platform } from '../../config.ts'
 import type { HostFacts } from './host-facts.ts'
 
+/** Matches the name of an AKS node, such as `aks-pool1-12345678-vmss000000`. */
+const aksNodeNamePattern = /^aks-.+-vmss/
+
+/** OpenShift appends a commit hash to the version of its nodes, as in `v1.31.6+a1b2c3d`. */
+const openShiftVersionPattern = /^v[\d.]+\+[0-9a-f]{7}$/
+
 /**
  * Detects the Kubernetes platform of the host cluster, such as EKS or k3s, from the versions and names of its
- * nodes and from its classes. Returns null if the nodes or their versions were not read.
+ * nodes and from its classes. Returns null if no nodes were read, or if nothing else tells and their versions
+ * were not read.
  */
 export function findPlatform({
   nodes,
@@ -11,21 +18,26 @@ export function findPlatform({
   ingressClasses,
 }: Pick<HostFacts, 'nodes' | 'storageClasses' | 'ingressClasses'>): Platform | null {
   if (!nodes || nodes.length === 0) return null
-  const hasVersion = (pattern: RegExp): boolean => nodes.some(({ version }) => pattern.test(version ?? ''))
-  if (hasVersion(/-eks-/)) return 'eks'
-  if (hasVersion(/-gke\./)) return 'gke'
-  if (hasVersion(/\+k3s/)) return 'k3s'
-  if (hasVersion(/\+rke2/)) return 'rke2'
-  if (nodes.some(({ name }) => /^aks-.+-vmss/.test(name))) return 'aks'
-  // OpenShift appends a commit hash to the version: `v1.31.6+a1b2c3d`.
-  if (hasVersion(/^v[\d.]+\+[0-9a-f]{7}$/) || ingressClasses?.includes('openshift-default'))
-    return 'openshift'
-  const hasOnlyLocal = (storageClasses ?? []).every(
-    ({ provisioner }) => provisioner === 'rancher.io/local-path',
+  const nodeVersions = nodes.map(({ version }) => version ?? '')
+  const hasVersionPart = (part: string): boolean => nodeVersions.some((version) => version.includes(part))
+  if (hasVersionPart('-eks-')) return 'eks'
+  if (hasVersionPart('-gke.')) return 'gke'
+  if (hasVersionPart('+k3s')) return 'k3s'
+  if (hasVersionPart('+rke2')) return 'rke2'
+  if (nodes.some(({ name }) => aksNodeNamePattern.test(name))) return 'aks'
+
+  const hasOpenShiftVersion = nodeVersions.some((version) => openShiftVersionPattern.test(version))
+  if (hasOpenShiftVersion || ingressClasses?.includes('openshift-default')) return 'openshift'
+
+  // kind has only local-path storage. If the storage classes were not read, the node name alone decides.
+  const hasOtherProvisioner = (storageClasses ?? []).some(
+    ({ provisioner }) => provisioner !== 'rancher.io/local-path',
   )
-  if (hasOnlyLocal && nodes.some(({ name }) => name.endsWith('-control-plane'))) return 'kind'
-  // Managed platforms hide their control plane.
+  const hasKindNodeName = nodes.some(({ name }) => name.endsWith('-control-plane'))
+  if (hasKindNodeName && !hasOtherProvisioner) return 'kind'
+
+  // Managed platforms hide their control-plane nodes.
   if (nodes.some((node) => node.isControlPlane)) return 'bare-metal'
-  const areVersionsRead = nodes.some(({ version }) => Boolean(version))
-  return areVersionsRead ? 'other' : null
+  const wereVersionsRead = nodeVersions.some((version) => version !== '')
+  return wereVersionsRead ? 'other' : null
 }

@@ -11,7 +11,7 @@ type OptionalText = string | null | undefined
  * The fields of each kind. A field is undefined if the output does not show it, and null if the object does
  * not have it.
  */
-interface DetailsPerKind {
+interface DetailsByKind {
   readonly Node: Pick<
     HostNode,
     'ready' | 'zone' | 'os' | 'arch' | 'version' | 'machine' | 'cpu' | 'memory'
@@ -24,9 +24,13 @@ interface DetailsPerKind {
   }
   readonly StorageClass: Omit<HostStorageClass, 'provisioner' | 'disk'> & {
     readonly provisioner?: OptionalText
+    /** The kind of storage behind the class, such as an SSD or a network file system. */
     readonly disk?: StorageKind | null | undefined
   }
-  readonly Namespace: { readonly enforce?: OptionalText }
+  readonly Namespace: {
+    /** The enforced Pod Security level, such as `baseline`. */
+    readonly enforce?: OptionalText
+  }
   readonly ResourceQuota: { readonly hard: ResourceAmounts; readonly used: ResourceAmounts }
   readonly LimitRange: { readonly limits?: readonly LimitRangeItem[] | undefined }
   readonly StatefulSet: WorkloadDetails
@@ -34,6 +38,7 @@ interface DetailsPerKind {
   readonly Pod: {
     readonly ready: boolean
     readonly node?: OptionalText
+    /** What kubectl shows as its status, such as `Running` or `CrashLoopBackOff`. */
     readonly state?: OptionalText
     readonly restarts: number
   }
@@ -49,11 +54,12 @@ interface DetailsPerKind {
 interface WorkloadDetails {
   readonly chart?: OptionalText
   readonly replicas: number
-  readonly ready: number
+  readonly readyReplicas: number
   readonly images?: readonly string[] | undefined
   readonly installer?: 'flux' | 'argo-cd' | null | undefined
 }
 
+/** The Kubernetes kinds that contain facts, and the releases of `helm list`. */
 export type FoundKind = HostKind | 'Release'
 
 interface ObjectIdentity {
@@ -64,44 +70,52 @@ interface ObjectIdentity {
 }
 
 /** The fields of a kind; none for kinds of which only the name matters. */
-type KindDetails<Kind extends FoundKind> = Kind extends keyof DetailsPerKind ? DetailsPerKind[Kind] : object
+type KindDetails<Kind extends FoundKind> = Kind extends keyof DetailsByKind ? DetailsByKind[Kind] : object
 
 /**
- * An object in an output: its name and namespace, its `kind`, and the fields of that kind from
- * `DetailsPerKind`.
+ * An object in an output, with the fields of its kind. `ParsedHostObject<'Pod'>` is a pod. Without a type
+ * argument, it is the union of all kinds, which `kind` tells apart.
  */
-export type FoundObject<Kind extends FoundKind = FoundKind> = {
-  readonly [EachKind in Kind]: ObjectIdentity & { readonly kind: EachKind } & KindDetails<EachKind>
-}[Kind]
+export type FoundObject<Kind extends FoundKind = FoundKind> = Kind extends FoundKind
+  ? ObjectIdentity & { readonly kind: Kind } & KindDetails<Kind>
+  : never
 
-/** The objects of all outputs in a text. A later output adds what an earlier one lacks. */
+/** Collects the objects of all outputs in a pasted text. */
 export class FoundObjects {
-  readonly #kinds = new Map<FoundKind, Map<string, FoundObject>>()
-  size = 0
+  readonly #objectsByKind = new Map<FoundKind, Map<string, FoundObject>>()
+  #objectCount = 0
 
+  /** The number of distinct objects of all kinds. */
+  get size(): number {
+    return this.#objectCount
+  }
+
+  /**
+   * Adds an object. If an earlier output had the same object, the fields that the new output shows replace
+   * the earlier ones, and the other earlier fields stay.
+   */
   add(object: FoundObject): void {
-    const objects = this.#kinds.get(object.kind) ?? new Map<string, FoundObject>()
-    this.#kinds.set(object.kind, objects)
+    const objectsById = this.#objectsByKind.get(object.kind) ?? new Map<string, FoundObject>()
+    this.#objectsByKind.set(object.kind, objectsById)
     const id = `${object.namespace}/${object.name}`
-    const earlierObject = objects.get(id)
-    if (!earlierObject) this.size++
-    const definedFields = Object.fromEntries(
-      Object.entries(object).filter(([, value]) => value !== undefined),
-    )
-    objects.set(id, { ...earlierObject, ...definedFields } as FoundObject)
+    const earlierObject = objectsById.get(id)
+    if (!earlierObject) this.#objectCount++
+    const shownFields = Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined))
+    objectsById.set(id, { ...earlierObject, ...shownFields } as FoundObject)
   }
 
   has(kind: FoundKind): boolean {
-    return this.#kinds.has(kind)
+    return this.#objectsByKind.has(kind)
   }
 
-  /** The objects of a kind, by namespace and name. */
+  /** Returns the objects of a kind, sorted by namespace and name. */
   list<Kind extends FoundKind>(kind: Kind): readonly FoundObject<Kind>[] {
-    const objects = this.#kinds.get(kind)?.values() ?? []
+    const objects = this.#objectsByKind.get(kind)?.values() ?? []
     return [...(objects as Iterable<FoundObject<Kind>>)].toSorted(compareNamespacedNames)
   }
 }
 
 /** Sorts objects by namespace, then by name. */
-export const compareNamespacedNames = (object: ObjectIdentity, other: ObjectIdentity): number =>
-  `${object.namespace}/${object.name}` < `${other.namespace}/${other.name}` ? -1 : 1
+export function compareNamespacedNames(object: ObjectIdentity, other: ObjectIdentity): number {
+  return `${object.namespace}/${object.name}` < `${other.namespace}/${other.name}` ? -1 : 1
+}

@@ -1,73 +1,86 @@
 import type { StatedClusterFacts } from '../../config.ts'
-import type { HostFacts, HostNode } from './host-facts.ts'
+import type { HostFacts, HostNode, Taint } from './host-facts.ts'
 
 // Answers questions about the host cluster from its facts, which were parsed from the output of kubectl.
 
-/**
- * Lists the nodes that can run the control plane of a virtual cluster, or returns null if nodes were not
- * read. If the taints of a node are not known, a control-plane node of the host is assumed to repel pods,
- * unless there are no other nodes.
- */
+/** Lists the nodes that can run the pods of a virtual cluster. Returns null if no nodes were read. */
 export function listUsableHostNodes({ nodes }: HostFacts): readonly HostNode[] | null {
-  const hasWorkers = nodes?.some(({ isControlPlane }) => !isControlPlane)
-  const isProbablyUsable = ({ ready, schedulable, isControlPlane }: HostNode): boolean =>
-    ready && schedulable && !(isControlPlane && hasWorkers)
-  return nodes?.filter((node) => node.runsControlPlane ?? isProbablyUsable(node)) ?? null
+  if (!nodes) return null
+  const hasWorkerNodes = nodes.some(({ isControlPlane }) => !isControlPlane)
+  return nodes.filter((node) => {
+    const takesOrdinaryPods = node.runsControlPlane
+    const areTaintsUnknown = takesOrdinaryPods === null
+    if (!areTaintsUnknown) return takesOrdinaryPods
+    // The control-plane nodes of the host cluster are usually tainted, unless there are no other nodes.
+    const isProbablyTainted = node.isControlPlane && hasWorkerNodes
+    return node.ready && node.schedulable && !isProbablyTainted
+  })
 }
 
 /**
- * Lists the real nodes that can run a control plane. Returns undefined if they were not read, or if the
- * counts that the user has stated in `cluster` differ from them.
+ * Lists the name and zone of each usable node. Returns null if no nodes were read, or if the user has stated
+ * other numbers of nodes or zones, so that the facts no longer describe the host cluster.
  */
 export function listRealHostNodes(
-  cluster: Pick<StatedClusterFacts, 'nodes' | 'zones'>,
+  statedCounts: Pick<StatedClusterFacts, 'nodes' | 'zones'>,
   facts: HostFacts | null | undefined,
-): readonly { readonly name: string; readonly zone: string | null }[] | undefined {
-  const nodes = facts && listUsableHostNodes(facts)
-  if (!nodes) return undefined
-  const summary = summariseHostCluster(facts)
-  return summary.nodes === cluster.nodes && summary.zones === cluster.zones
-    ? nodes.map(({ name, zone = null }) => ({ name, zone }))
-    : undefined
-}
-
-/** Number of nodes whose taints repel ordinary pods; null if they are not known. */
-export function countTaintedNodes({ nodes }: HostFacts): number | null {
-  const taints = nodes?.map((node) => node.taints)
-  if (!taints || taints.includes(null)) return null
-  return taints.filter((nodeTaints) => nodeTaints?.some(({ effect }) => effect !== 'PreferNoSchedule')).length
+): readonly { readonly name: string; readonly zone: string | null }[] | null {
+  if (!facts) return null
+  const usableNodes = listUsableHostNodes(facts)
+  if (!usableNodes) return null
+  const doCountsMatch =
+    usableNodes.length === statedCounts.nodes && countZones(usableNodes, facts) === statedCounts.zones
+  return doCountsMatch ? usableNodes.map(({ name, zone = null }) => ({ name, zone })) : null
 }
 
 /**
- * Derives the platform, version and counts that a config states about its host cluster. Unknown values are
- * null.
+ * Counts the nodes whose taints repel ordinary pods. Returns null unless the taints of all nodes are known.
+ */
+export function countTaintedNodes({ nodes }: HostFacts): number | null {
+  if (!nodes || nodes.some(({ taints }) => taints === null)) return null
+  return nodes.filter(({ taints }) => taints?.some(isRepellingTaint)).length
+}
+
+function isRepellingTaint({ effect }: Taint): boolean {
+  return effect !== 'PreferNoSchedule'
+}
+
+/**
+ * Derives the platform, the version, and the numbers of nodes and zones that a config states about its host
+ * cluster. Unknown values are null.
  */
 export function summariseHostCluster(
   facts: HostFacts,
 ): Pick<StatedClusterFacts, 'platform' | 'kubeVersion' | 'nodes' | 'zones'> {
-  const nodes = listUsableHostNodes(facts)
+  const usableNodes = listUsableHostNodes(facts)
+  // The facts have only the versions of the kubelets. The API server is never older than a kubelet, so the
+  // newest of them is the best estimate of its version.
+  const newestKubeletVersion = facts.kubernetes?.newest ?? null
   return {
     platform: facts.platform,
-    // The API server is never older than a kubelet.
-    kubeVersion: facts.kubernetes?.newest ?? null,
-    nodes: nodes?.length ?? null,
-    zones: nodes && countZones(nodes, facts),
+    kubeVersion: newestKubeletVersion,
+    nodes: usableNodes?.length ?? null,
+    zones: usableNodes ? countZones(usableNodes, facts) : null,
   }
 }
 
+/** Returns null if the output did not show the zone of every node. */
 function countZones(nodes: readonly HostNode[], { platform }: HostFacts): number | null {
   const zones = nodes.map(({ zone }) => zone)
   // A zone is undefined if the output did not show it, and null if the node has none.
   if (zones.includes(undefined)) return null
   const zoneCount = new Set(zones.filter((zone) => zone)).size
-  // On AKS, nodes without a zone have a label, too, so scheduling rules see one zone.
+  // AKS gives a node without a zone the zone label `0`, which the facts store as null. The scheduler takes
+  // that label for a zone, so there is always at least one.
   return platform === 'aks' ? Math.max(1, zoneCount) : zoneCount
 }
 
 /**
- * GKE Autopilot and EKS Auto Mode create the nodes that pending pods need. The first is recognised by its
- * node names, the second by its CSI driver.
+ * Checks whether the host cluster creates the nodes that Pending pods need, as GKE Autopilot and EKS Auto
+ * Mode do.
  */
-export const hasNodesOnDemand = (host: HostFacts | null | undefined): boolean =>
-  host?.nodes?.some(({ name }) => name.startsWith('gk3-')) === true ||
-  host?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true
+export function hasNodesOnDemand(facts: HostFacts | null | undefined): boolean {
+  const isGkeAutopilot = facts?.nodes?.some(({ name }) => name.startsWith('gk3-')) === true
+  const isEksAutoMode = facts?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true
+  return isGkeAutopilot || isEksAutoMode
+}

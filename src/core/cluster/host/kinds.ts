@@ -12,7 +12,7 @@ const namespacedKinds = [
   'PersistentVolumeClaim',
 ] as const
 
-const kinds = [
+const hostObjectKinds = [
   'Node',
   'StorageClass',
   'CSIDriver',
@@ -24,20 +24,25 @@ const kinds = [
 ] as const
 
 /** The kinds of objects that contain facts. */
-export type HostKind = (typeof kinds)[number]
+export type HostKind = (typeof hostObjectKinds)[number]
 
-const kindsPerLowerCaseName = new Map(kinds.map((kind) => [kind.toLowerCase(), kind]))
+const kindsByLowerCaseName = new Map(hostObjectKinds.map((kind) => [kind.toLowerCase(), kind]))
 
 /**
- * The kind that a command or table names, also with its API group: `storageclass.storage.k8s.io`. Null for
- * other kinds.
+ * Finds the kind that a command or table names in any spelling, such as `storageclasses` or
+ * `storageclass.storage.k8s.io`. Returns null for other kinds.
  */
-export const findHostKind = (word: string): HostKind | null =>
-  kindsPerLowerCaseName.get(toSingularKind(word)) ?? null
+export function findHostKind(word: string): HostKind | null {
+  const lowerCaseSingularName = toSingularKind(word)
+  return kindsByLowerCaseName.get(lowerCaseSingularName) ?? null
+}
 
-/** Whether a word is one of these kinds as objects spell it: `StorageClass`. */
-export const isHostKind = (word: string): word is HostKind => kinds.some((kind) => kind === word)
+/** Checks whether a word is exactly one of these kinds, such as `StorageClass` but not `storageclass`. */
+export function isHostKind(word: string): word is HostKind {
+  return hostObjectKinds.some((kind) => kind === word)
+}
 
-/** Whether objects of this kind belong to a namespace. */
-export const isNamespacedKind = (kind: HostKind): boolean =>
-  namespacedKinds.some((namespacedKind) => namespacedKind === kind)
+/** Checks whether objects of this kind belong to a namespace. */
+export function isNamespacedKind(kind: HostKind): boolean {
+  return namespacedKinds.some((namespacedKind) => namespacedKind === kind)
+}

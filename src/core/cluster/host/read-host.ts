@@ -17,128 +17,177 @@ import { findCutColumn } from './window-width.ts'
 
 // Parses the text that a user has pasted from a terminal into facts about the host cluster.
 
-/** Limits of the text, far above the output for 500 nodes. docs/limits.md lists them. */
-const limits = { length: 16 * 1024 * 1024, lines: 500_000, objects: 20_000 } as const
-
 type HostReadResult =
   | { readonly ok: true; readonly facts: HostFacts }
   | { readonly ok: false; readonly message: string }
 
+/** What the parts of the pasted text have shown so far. */
+interface ParsingState {
+  readonly objects: FoundObjects
+  /** The kinds that were listed completely, so that finding no object means that none exists. */
+  readonly completeKinds: Set<HostKind | 'VirtualCluster'>
+  /** The kinds that the user may not list. */
+  readonly forbiddenKinds: Set<HostKind>
+  /** Whether the text has the table of the wizard's command that describes the host cluster. */
+  hasHostCommandTable: boolean
+}
+
+type LinePart = Extract<OutputPart, { kind: 'line' }>
+
+/** Limits of the text, far above the output for 500 nodes. docs/limits.md lists them. */
+const limits = { length: 16 * 1024 * 1024, lines: 500_000, objects: 20_000 } as const
+
+/** Every cluster has objects of these kinds. If the output lacks one of them, the user lacks permissions. */
+const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
+
+const lineBreakPattern = /\r\n?|\n/
+/** Splits `kubectl --context=a get nodes,pods -A` into the kinds `nodes,pods` and the options ` -A`. */
+const kubectlGetPattern =
+  /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get (?<kinds>[\w.,]+)(?<options>.*)$/
 /**
- * Reads what kubectl and `helm list` print about a cluster: the output of our own commands, the usual tables,
- * JSON and YAML. Several outputs can be in one text, with the commands around them.
+ * Matches what may hide some objects: a name after the kinds, a selector such as ` -l`, a pipe or a
+ * redirection.
+ */
+const filteringOptionPattern = /^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/
+const allNamespacesOptionPattern = /\s(?:-A|--all-namespaces)\b/
+/** Matches `(Forbidden): nodes` in an error of kubectl. */
+const forbiddenErrorPattern = /\(Forbidden\): (?<kind>\w+)/
+
+/**
+ * Reads what kubectl and `helm list` print about a cluster: the output of the two commands that the wizard
+ * suggests, the usual tables, JSON and YAML. Several outputs can be in one text, with the commands around
+ * them.
  */
 export function readHost(text: string): HostReadResult {
-  if (text.length > limits.length)
+  if (text.length > limits.length) {
     return {
       ok: false,
       message: t`The output has ${text.length} characters, and the limit is ${limits.length}.`,
     }
-  if (text.split(/\r\n?|\n/, limits.lines + 1).length > limits.lines)
-    return { ok: false, message: t`The output has more than ${limits.lines} lines.` }
+  }
+  const hasTooManyLines = text.split(lineBreakPattern, limits.lines + 1).length > limits.lines
+  if (hasTooManyLines) return { ok: false, message: t`The output has more than ${limits.lines} lines.` }
 
-  // Split the text into tables, JSON, YAML and single lines. A narrow window may have cut all tables at one
-  // column.
-  const parts = splitOutputs(text)
-  const cutColumn = findCutColumn(parts.flatMap((part) => (part.kind === 'table' ? [part.lines] : [])))
-  const objects = new FoundObjects()
-  // For a kind that was listed completely, finding no object means that none exists.
-  const completeKinds = new Set<HostKind | 'VirtualCluster'>()
-  const forbiddenKinds = new Set<HostKind | null>()
-  let isHostListed = false
+  const state = parseOutputParts(splitOutputs(text))
+  if (!state) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
+  return { ok: true, facts: concludeFacts(state.objects, collectCompleteKinds(state)) }
+}
+
+/** Parses the tables, JSON, YAML and single lines of the text. Returns null if they have too many objects. */
+function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
+  // A narrow window may have cut the lines of all tables after the same number of characters.
+  const tableParts = parts.filter((part) => part.kind === 'table')
+  const cutLineWidth = findCutColumn(tableParts.map(({ lines }) => lines))
+  const state: ParsingState = {
+    objects: new FoundObjects(),
+    completeKinds: new Set(),
+    forbiddenKinds: new Set(),
+    hasHostCommandTable: false,
+  }
   for (const part of parts) {
     if (part.kind === 'line') {
-      for (const kind of findCompletelyListedKinds(part)) completeKinds.add(kind)
-      forbiddenKinds.add(findForbiddenKind(part.text))
+      addLine(state, part)
     } else if (part.kind === 'table') {
-      // A wrapped row takes `height` lines, and the header is one more row.
-      if (part.lines.length > (limits.objects + 1) * part.height) return rejectTooManyObjects()
-      const table = readTable(part.lines, cutColumn)
-      isHostListed ||= hasColumns(table.columns, hostColumns)
-      if (hasColumns(table.columns, runningColumns)) completeKinds.add('VirtualCluster')
-      addTable(table, objects)
-    } else
-      for (const object of readHostObjects(part.kind, part.text)) {
-        const hostObject = readHostObject(object)
-        if (hostObject) objects.add(hostObject)
-      }
-    if (objects.size > limits.objects) return rejectTooManyObjects()
+      if (hasTooManyRows(part)) return null
+      addTable(state, readTable(part.lines, cutLineWidth))
+    } else {
+      addDocument(state, part.kind === 'json' ? (parseJson(part.text) ?? null) : parseYamlOrNull(part.text))
+    }
+    if (state.objects.size > limits.objects) return null
   }
-
-  // Our command for the host lists its kinds completely, if the user may list them. Every cluster has nodes,
-  // priority classes and namespaces, so if one of these is missing, permissions are lacking.
-  const hasBasicKinds = (['Node', 'PriorityClass', 'Namespace'] as const).every((kind) => objects.has(kind))
-  if (isHostListed && hasBasicKinds)
-    for (const word of hostKinds.split(',')) completeKinds.add(findHostKind(word) ?? 'Node')
-  for (const kind of forbiddenKinds) if (kind) completeKinds.delete(kind)
-  return { ok: true, facts: concludeFacts(objects, completeKinds) }
+  return state
 }
 
-const rejectTooManyObjects = (): HostReadResult => ({
-  ok: false,
-  message: t`The output has more than ${limits.objects} objects.`,
-})
+function hasTooManyRows({ lines, height: linesPerRow }: Extract<OutputPart, { kind: 'table' }>): boolean {
+  const maxRowCountWithHeader = limits.objects + 1
+  return lines.length > maxRowCountWithHeader * linesPerRow
+}
 
 /**
- * Adds the objects of a table: from one of our two commands (`hostColumns`, `runningColumns`), or a default
- * table of kubectl or helm.
+ * The wizard's command for the host cluster lists all its kinds completely, except those that the user may
+ * not list.
  */
-function addTable({ columns, rows }: PrintedTable, objects: FoundObjects): void {
-  const ourColumns = [runningColumns, hostColumns].find((commandColumns) =>
+function collectCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
+  const completeKinds = new Set(state.completeKinds)
+  const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
+  if (state.hasHostCommandTable && hasEnoughPermissions) {
+    for (const kind of parseKindsArgument(hostKinds)) completeKinds.add(kind)
+  }
+  for (const kind of state.forbiddenKinds) completeKinds.delete(kind)
+  return completeKinds
+}
+
+/** Returns `Node` and `Pod` for `nodes,pods`. Kinds without facts are left out. */
+function parseKindsArgument(kindsArgument: string): readonly HostKind[] {
+  return kindsArgument
+    .split(',')
+    .map((word) => findHostKind(word))
+    .filter((kind) => kind !== null)
+}
+
+/** Records what a command or an error message says about the completeness of the output. */
+function addLine(state: ParsingState, line: LinePart): void {
+  for (const kind of findCompletelyListedKinds(line)) state.completeKinds.add(kind)
+  const forbiddenKind = findHostKind(forbiddenErrorPattern.exec(line.text)?.groups?.['kind'] ?? '')
+  if (forbiddenKind) state.forbiddenKinds.add(forbiddenKind)
+}
+
+/**
+ * Returns the kinds that a `kubectl get` line has listed completely. This only matters for kinds without any
+ * object, so the next line must be "No resources found", or the start of tables for several kinds, some of
+ * which may be empty.
+ */
+function findCompletelyListedKinds({ text, next: nextLine }: LinePart): readonly HostKind[] {
+  const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
+  if (filteringOptionPattern.test(options)) return []
+  const isResultEmpty = nextLine.startsWith('No resources found')
+  const hasTablesOfSeveralKinds = kindsArgument.includes(',') && isTableHeader(nextLine)
+  if (!isResultEmpty && !hasTablesOfSeveralKinds) return []
+  const hasAllNamespaces = allNamespacesOptionPattern.test(options)
+  return parseKindsArgument(kindsArgument).filter((kind) => hasAllNamespaces || !isNamespacedKind(kind))
+}
+
+/**
+ * Adds the objects of a table, which comes from one of the wizard's two commands, or is a default table of
+ * kubectl or helm.
+ */
+function addTable(state: ParsingState, { columns, rows }: PrintedTable): void {
+  if (hasColumns(columns, hostColumns)) state.hasHostCommandTable = true
+  if (hasColumns(columns, runningColumns)) state.completeKinds.add('VirtualCluster')
+
+  const wizardColumns = [runningColumns, hostColumns].find((commandColumns) =>
     hasColumns(columns, commandColumns),
   )
-  const readRow = ourColumns && createRowReader(ourColumns)
-  // Without all columns, the lines of our commands were cut.
-  if (!readRow && columns.has('KIND')) return
+  // The wizard's commands start with the column KIND. If some of their other columns are missing, the window
+  // has cut the lines, and the table is ignored.
+  const isTruncatedWizardTable = !wizardColumns && columns.has('KIND')
+  if (isTruncatedWizardTable) return
+  const convertRowToObject = wizardColumns ? createRowReader(wizardColumns) : null
   for (const row of rows) {
-    const object = readRow ? readHostObject(readRow(row)) : readTableRow(row, columns)
-    if (object) objects.add(object)
-    if (objects.size > limits.objects) return
+    const object = convertRowToObject ? readHostObject(convertRowToObject(row)) : readTableRow(row, columns)
+    if (object) state.objects.add(object)
+    if (state.objects.size > limits.objects) return
   }
 }
 
-/** Splits `kubectl --context=a get nodes,pods -A` into the kinds `nodes,pods` and the options ` -A`. */
-const getCommandPattern = /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get ([\w.,]+)(.*)$/
-
-/**
- * Returns the kinds that a `kubectl get` line has listed completely, so that no other objects of them exist.
- * That needs its result in the next line: "No resources found", or a table for several kinds. For a single
- * kind, the objects of its table are enough.
- */
-function findCompletelyListedKinds({
-  text,
-  next,
-}: Extract<OutputPart, { kind: 'line' }>): readonly HostKind[] {
-  const [, words = '', options = ''] = getCommandPattern.exec(text) ?? []
-  // The list may be incomplete if the command has names, selectors, a pipe or a redirection.
-  if (/^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/.test(options)) return []
-  const isEmpty = next.startsWith('No resources found')
-  if (!isEmpty && !(words.includes(',') && isTableHeader(next))) return []
-  const hasAllNamespaces = /\s(?:-A|--all-namespaces)\b/.test(options)
-  return words
-    .split(',')
-    .flatMap((word) => findHostKind(word) ?? [])
-    .filter((kind) => hasAllNamespaces || !isNamespacedKind(kind))
+/** Adds the objects in the parsed JSON or YAML of kubectl or helm. */
+function addDocument(state: ParsingState, document: Json): void {
+  for (const item of listDocumentItems(document)) {
+    const object = readHostObject(item)
+    if (object) state.objects.add(object)
+  }
 }
 
-/** The kind that the user may not list, as kubectl reports it. */
-const findForbiddenKind = (text: string): HostKind | null =>
-  findHostKind(/\(Forbidden\): (\w+)/.exec(text)?.[1] ?? '')
-
-/**
- * The objects in the JSON or YAML of kubectl and helm. None if the text was cut, because half of it proves
- * nothing.
- */
-function readHostObjects(kind: 'json' | 'yaml', text: string): readonly JsonObject[] {
-  const document = kind === 'json' ? (parseJson(text) ?? null) : readYaml(text)
+/** Returns no items if the text was cut, because half of a list proves nothing. */
+function listDocumentItems(document: Json): readonly JsonObject[] {
   if (Array.isArray(document)) return document.filter(isObject)
   if (!isObject(document)) return []
   if (!('items' in document)) return [document]
-  // kubectl prints the kind of a list after its items, so a list without it was cut.
+  // kubectl prints the kind of a list after its items, so a list without its kind was cut.
   return 'kind' in document ? read.objectList(document, ['items']) : []
 }
 
-function readYaml(text: string): Json {
+function parseYamlOrNull(text: string): Json {
   try {
     return fromYaml(text)
   } catch (error) {

@@ -1,71 +1,40 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import type { StorageKind } from '../../chart/facts/storage-classes.ts'
-import type { FoundObject } from './found-objects.ts'
+import type { FoundKind, FoundObject } from './found-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
+import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'
+
+// Reduces a Kubernetes object, as `kubectl get -o json` prints it, to the fields that matter for the facts
+// about the host cluster. A missing field means that the object does not have it.
+
+/** The fields of a kind, without those that all objects have. */
+type KindFields<Kind extends FoundKind> = Omit<FoundObject<Kind>, 'kind' | 'name' | 'namespace' | 'release'>
+
+const limitRangeFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
 /**
- * Extracts the facts about the host cluster from a complete Kubernetes object, as `kubectl get -o json`
- * prints it. Rows of our own commands are converted to this form first. A missing field means that the object
- * does not have it. Returns null for other kinds.
+ * Reads a Kubernetes object, or an entry of `helm list -o json`. Returns null for kinds that contain no
+ * facts.
  */
 export function readHostObject(object: JsonObject): FoundObject | null {
-  const kind = read.string(object, ['kind'])
   const name = read.scalarAsString(object, ['metadata', 'name'])
   // An entry of `helm list -o json` has no metadata.
-  if (name === '') return readRelease(object)
+  if (name === '') return readHelmRelease(object)
+  const kind = read.string(object, ['kind'])
   if (!isHostKind(kind)) return null
-  const readField = (...path: Path): string | null => read.scalarAsString(object, path) || null
-  const readLabel = (key: string): string | null => readField('metadata', 'labels', key)
-  const readAnnotation = (key: string): string | null => readField('metadata', 'annotations', key)
-  const identity = {
-    name,
-    namespace: readField('metadata', 'namespace') ?? '',
-    release: readLabel('release'),
-  }
-  const isDeleted = readField('metadata', 'deletionTimestamp') !== null
+
+  const namespace = readField(object, ['metadata', 'namespace']) ?? ''
+  const identity = { name, namespace, release: readLabel(object, 'release') }
   switch (kind) {
     case 'Node':
-      return {
-        ...identity,
-        kind,
-        zone: readLabel('topology.kubernetes.io/zone'),
-        ready: isReady(object),
-        taints: read.objectList(object, ['spec', 'taints']).map((taint) => ({
-          key: read.scalarAsString(taint, ['key']),
-          effect: read.scalarAsString(taint, ['effect']),
-        })),
-        os: readField('status', 'nodeInfo', 'operatingSystem'),
-        arch: readField('status', 'nodeInfo', 'architecture'),
-        version: readField('status', 'nodeInfo', 'kubeletVersion'),
-        machine: readLabel('node.kubernetes.io/instance-type'),
-        cpu: readField('status', 'allocatable', 'cpu'),
-        memory: readField('status', 'allocatable', 'memory'),
-      }
-    case 'StorageClass': {
-      const provisioner = readField('provisioner')
-      return {
-        ...identity,
-        kind,
-        isDefault: readAnnotation('storageclass.kubernetes.io/is-default-class') === 'true',
-        provisioner,
-        binding: readField('volumeBindingMode'),
-        expands: readField('allowVolumeExpansion') === 'true',
-        disk: classifyDisk(provisioner ?? '', read.object(object, ['parameters'])),
-        diskType:
-          readField('parameters', 'type') ?? (readAzureSku(read.object(object, ['parameters'])) || null),
-      }
-    }
+      return { ...identity, kind, ...readNodeFields(object) }
+    case 'StorageClass':
+      return { ...identity, kind, ...readStorageClassFields(object) }
     case 'Namespace':
-      return { ...identity, kind, enforce: readLabel('pod-security.kubernetes.io/enforce') }
+      return { ...identity, kind, enforce: readLabel(object, 'pod-security.kubernetes.io/enforce') }
     case 'ResourceQuota':
-      return {
-        ...identity,
-        kind,
-        hard: readAmounts(object, ['status', 'hard']),
-        used: readAmounts(object, ['status', 'used']),
-      }
+      return { ...identity, kind, ...readQuotaFields(object) }
     case 'LimitRange':
       return {
         ...identity,
@@ -74,44 +43,11 @@ export function readHostObject(object: JsonObject): FoundObject | null {
       }
     case 'StatefulSet':
     case 'Deployment':
-      return {
-        ...identity,
-        kind,
-        chart: readLabel('chart'),
-        replicas: Number(readField('spec', 'replicas')),
-        ready: Number(readField('status', 'readyReplicas')),
-        images: ['initContainers', 'containers'].flatMap((list) =>
-          read
-            .objectList(object, ['spec', 'template', 'spec', list])
-            .map((container) => read.string(container, ['image'])),
-        ),
-        installer: detectInstaller(readLabel, readAnnotation),
-      }
-    case 'Pod': {
-      const containers = read.objectList(object, ['status', 'containerStatuses'])
-      const waitingReason = containers
-        .map((container) => read.string(container, ['state', 'waiting', 'reason']))
-        .find((reason) => reason !== '')
-      return {
-        ...identity,
-        kind,
-        node: readField('spec', 'nodeName'),
-        ready: isReady(object),
-        restarts: containers.reduce(
-          (maxRestarts, container) => Math.max(maxRestarts, Number(container['restartCount'] ?? 0)),
-          0,
-        ),
-        state: isDeleted ? 'Terminating' : (waitingReason ?? readField('status', 'phase')),
-      }
-    }
+      return { ...identity, kind, ...readWorkloadFields(object) }
+    case 'Pod':
+      return { ...identity, kind, ...readPodFields(object) }
     case 'PersistentVolumeClaim':
-      return {
-        ...identity,
-        kind,
-        phase: isDeleted ? 'Terminating' : readField('status', 'phase'),
-        storageClass: readField('spec', 'storageClassName'),
-        size: readField('spec', 'resources', 'requests', 'storage'),
-      }
+      return { ...identity, kind, ...readClaimFields(object) }
     case 'CSIDriver':
     case 'PriorityClass':
     case 'IngressClass':
@@ -121,62 +57,136 @@ export function readHostObject(object: JsonObject): FoundObject | null {
   }
 }
 
+function readHelmRelease(entry: JsonObject): FoundObject | null {
+  const name = readField(entry, ['name'])
+  const chart = readField(entry, ['chart'])
+  if (name === null || chart === null) return null
+  return { kind: 'Release', name, namespace: readField(entry, ['namespace']) ?? '', chart }
+}
+
+function readNodeFields(node: JsonObject): KindFields<'Node'> {
+  const taints = read.objectList(node, ['spec', 'taints']).map((taint) => ({
+    key: read.scalarAsString(taint, ['key']),
+    effect: read.scalarAsString(taint, ['effect']),
+  }))
+  return {
+    zone: readLabel(node, 'topology.kubernetes.io/zone'),
+    ready: isReady(node),
+    taints,
+    os: readField(node, ['status', 'nodeInfo', 'operatingSystem']),
+    arch: readField(node, ['status', 'nodeInfo', 'architecture']),
+    version: readField(node, ['status', 'nodeInfo', 'kubeletVersion']),
+    machine: readLabel(node, 'node.kubernetes.io/instance-type'),
+    cpu: readField(node, ['status', 'allocatable', 'cpu']),
+    memory: readField(node, ['status', 'allocatable', 'memory']),
+  }
+}
+
+function readStorageClassFields(storageClass: JsonObject): KindFields<'StorageClass'> {
+  const provisioner = readField(storageClass, ['provisioner'])
+  const parameters = read.object(storageClass, ['parameters'])
+  return {
+    isDefault: readAnnotation(storageClass, 'storageclass.kubernetes.io/is-default-class') === 'true',
+    provisioner,
+    binding: readField(storageClass, ['volumeBindingMode']),
+    expands: readField(storageClass, ['allowVolumeExpansion']) === 'true',
+    disk: classifyStorageClassDisk(provisioner ?? '', parameters),
+    diskType: readField(parameters, ['type']) ?? findAzureSku(parameters),
+  }
+}
+
+function readQuotaFields(quota: JsonObject): KindFields<'ResourceQuota'> {
+  return {
+    hard: readResourceAmounts(quota, ['status', 'hard']),
+    used: readResourceAmounts(quota, ['status', 'used']),
+  }
+}
+
+function readLimitRangeItem(item: JsonObject): LimitRangeItem {
+  const presentFields = limitRangeFields.filter((field) => isObject(item[field]))
+  const amountsByField = Object.fromEntries(
+    presentFields.map((field) => [field, readResourceAmounts(item, [field])]),
+  )
+  return { type: read.string(item, ['type']), ...amountsByField }
+}
+
+/**
+ * Reads a map such as `{ cpu: 2, memory: '1Gi' }` with its quantities as strings. Entries that are not
+ * scalars are left out.
+ */
+function readResourceAmounts(object: Json, path: Path): ResourceAmounts {
+  const amounts: [resource: string, quantity: string][] = []
+  for (const [resource, quantity] of Object.entries(read.object(object, path))) {
+    if (quantity !== null && typeof quantity !== 'object') amounts.push([resource, String(quantity)])
+  }
+  return Object.fromEntries(amounts)
+}
+
+function readWorkloadFields(workload: JsonObject): KindFields<'StatefulSet'> {
+  const podSpec = read.object(workload, ['spec', 'template', 'spec'])
+  const containers = [
+    ...read.objectList(podSpec, ['initContainers']),
+    ...read.objectList(podSpec, ['containers']),
+  ]
+  return {
+    chart: readLabel(workload, 'chart'),
+    replicas: Number(readField(workload, ['spec', 'replicas'])),
+    readyReplicas: Number(readField(workload, ['status', 'readyReplicas'])),
+    images: containers.map((container) => read.string(container, ['image'])),
+    installer: detectInstaller(workload),
+  }
+}
+
 /** Recognises the label of Flux and the annotation of Argo CD. */
-function detectInstaller(
-  getLabel: (key: string) => string | null,
-  getAnnotation: (key: string) => string | null,
-): 'flux' | 'argo-cd' | null {
-  if (getLabel('helm.toolkit.fluxcd.io/name') !== null) return 'flux'
-  return getAnnotation('argocd.argoproj.io/tracking-id') === null ? null : 'argo-cd'
+function detectInstaller(workload: JsonObject): 'flux' | 'argo-cd' | null {
+  if (readLabel(workload, 'helm.toolkit.fluxcd.io/name') !== null) return 'flux'
+  if (readAnnotation(workload, 'argocd.argoproj.io/tracking-id') !== null) return 'argo-cd'
+  return null
 }
 
-/** A release in `helm list -o json`. */
-function readRelease(object: JsonObject): FoundObject | null {
-  const [name, namespace, chart] = ['name', 'namespace', 'chart'].map((key) =>
-    read.scalarAsString(object, [key]),
+function readPodFields(pod: JsonObject): KindFields<'Pod'> {
+  const containerStatuses = read.objectList(pod, ['status', 'containerStatuses'])
+  const maxRestartCount = containerStatuses.reduce(
+    (maxCount, status) => Math.max(maxCount, Number(status['restartCount'] ?? 0)),
+    0,
   )
-  return name && chart ? { kind: 'Release', name, namespace: namespace ?? '', chart } : null
+  const waitingReason = containerStatuses
+    .map((status) => read.string(status, ['state', 'waiting', 'reason']))
+    .find((reason) => reason !== '')
+  return {
+    node: readField(pod, ['spec', 'nodeName']),
+    ready: isReady(pod),
+    restarts: maxRestartCount,
+    state: isTerminating(pod) ? 'Terminating' : (waitingReason ?? readField(pod, ['status', 'phase'])),
+  }
 }
 
-const isReady = (object: JsonObject): boolean =>
-  read
-    .objectList(object, ['status', 'conditions'])
-    .some((condition) => condition['type'] === 'Ready' && condition['status'] === 'True')
+function readClaimFields(claim: JsonObject): KindFields<'PersistentVolumeClaim'> {
+  return {
+    phase: isTerminating(claim) ? 'Terminating' : readField(claim, ['status', 'phase']),
+    storageClass: readField(claim, ['spec', 'storageClassName']),
+    size: readField(claim, ['spec', 'resources', 'requests', 'storage']),
+  }
+}
 
-const readAmounts = (values: Json, path: Path): ResourceAmounts =>
-  Object.fromEntries(
-    Object.entries(read.object(values, path)).flatMap(([key, value]) =>
-      value === null || typeof value === 'object' ? [] : [[key, String(value)]],
-    ),
-  )
+function isReady(object: JsonObject): boolean {
+  const conditions = read.objectList(object, ['status', 'conditions'])
+  return conditions.some((condition) => condition['type'] === 'Ready' && condition['status'] === 'True')
+}
 
-const limitFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
+function isTerminating(object: JsonObject): boolean {
+  return readField(object, ['metadata', 'deletionTimestamp']) !== null
+}
 
-const readLimitRangeItem = (limit: JsonObject): LimitRangeItem => ({
-  type: read.string(limit, ['type']),
-  ...Object.fromEntries(
-    limitFields.flatMap((field) => (isObject(limit[field]) ? [[field, readAmounts(limit, [field])]] : [])),
-  ),
-})
+/** Reads a scalar as a string. Returns null if it is missing or empty. */
+function readField(object: JsonObject, path: Path): string | null {
+  return read.scalarAsString(object, path) || null
+}
 
-/** The disk type of a class on Azure, `Premium_ZRS`; empty for other classes. */
-const readAzureSku = (parameters: JsonObject): string =>
-  ['skuName', 'skuname', 'storageaccounttype'].map((key) => read.string(parameters, [key])).find(Boolean) ??
-  ''
+function readLabel(object: JsonObject, key: string): string | null {
+  return readField(object, ['metadata', 'labels', key])
+}
 
-/** The kind of disk, if the provisioner or the parameters of a storage class tell; else null. */
-function classifyDisk(provisioner: string, parameters: JsonObject): StorageKind | null {
-  const readParameter = (key: string): string => read.string(parameters, [key])
-  // The disk type on AWS (`gp3`, `st1`) and Google Cloud (`pd-ssd`).
-  const type = readParameter('type')
-  const sku = readAzureSku(parameters)
-  // Ceph and Longhorn have only the names that people gave to pools and disks.
-  const pool = readParameter('pool') + readParameter('diskSelector')
-  if (/efs|nfs|file|cephfs/.test(provisioner)) return 'net-file'
-  if (/local-path|openebs\.io\/local|topolvm/.test(provisioner)) return 'local'
-  if (/^(?:pd-standard|st1|sc1|standard)$/.test(type) || sku.startsWith('Standard_') || /hdd/.test(pool))
-    return 'hdd'
-  if (type === 'gp2') return 'ssd-burst'
-  const isSsd = /^(?:gp3|io1|io2|pd-|hyperdisk|dynamic)/.test(type)
-  return isSsd || /SSD|Premium/.test(sku) || /ssd|nvme/.test(pool) ? 'ssd' : null
+function readAnnotation(object: JsonObject, key: string): string | null {
+  return readField(object, ['metadata', 'annotations', key])
 }

@@ -83,7 +83,7 @@ function readWorkloadFields(row: CellsByColumn) {
     release: row['RELEASE'] ?? releaseLabelPattern.exec(row['SELECTOR'] ?? '')?.groups?.['release'],
     chart: row['CHART'],
     replicas: replicaCounts.total,
-    ready: replicaCounts.ready,
+    readyReplicas: replicaCounts.ready,
     images: row['IMAGES']?.split(','),
   }
 }

@@ -11,7 +11,6 @@ import {
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
-import { dependsOnGuessedHostVersion } from '../../cluster/changes/versions.ts'
 import { type AddedFindings, findAddedErrors, findNewFindings } from './findings.ts'
 import { planChartUpgrades, planKubernetesStages } from './upgrades.ts'
 import {
@@ -36,6 +35,7 @@ import { buildDigestSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findStateRepairs } from './automatic-corrections.ts'
+import { dependsOnGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listChangingLines } from '../../text/shell/excerpt.ts'

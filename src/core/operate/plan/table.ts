@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { findEtcdChange, findKubernetesChange } from '../../cluster/changes/image-versions.ts'
-import { readKubernetesTag } from '../../cluster/changes/versions.ts'
+import { readKubernetesTag } from '../../cluster/changes/release-versions.ts'
 import { isGitOps } from '../../exchange/installers/tools.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
 import { isSameJson } from '../../text/values/tree.ts'

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
-import { readEtcdTag } from '../../cluster/changes/versions.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
 import { buildUpgradeSteps } from './upgrade-steps.ts'
+import { readEtcdTag } from '../../cluster/changes/release-versions.ts'
 
 const stepOf = ({ steps }: Plan, id: string): string =>
   JSON.stringify(steps.find((step) => step.id === id) ?? null)

@@ -12,12 +12,12 @@ import {
   findReleaseObjects,
 } from '../../cluster/changes/rendered-release.ts'
 import { type Upgrade, analyseUpgrade, analyseRollback } from '../../cluster/changes/upgrade.ts'
-import { dependsOnGuessedHostVersion, readKubernetesTag } from '../../cluster/changes/versions.ts'
 import type { Edit } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
+import { readKubernetesTag, dependsOnGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
 // leads from one release (a chart version with its values) to the next.

@@ -1,0 +1,45 @@
+import { isInControlPlane } from '../topology/data-location.ts'
+import { resolveDistro } from '../topology/distro.ts'
+import { splitDottedPath } from '../../text/values/tree.ts'
+import { type ChangeEffect, createEffect } from './effect.ts'
+import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
+import { getReleaseStore } from './stores.ts'
+
+// Lists what happens to a running virtual cluster if a change selects another Kubernetes distribution, such
+// as k8s instead of k3s. `from` is the running release, and `to` the new one.
+
+const firstMinorConvertingK3s = 25
+
+/**
+ * From this chart minor on, vCluster no longer rejects another distribution, and no longer supports the
+ * conversion.
+ */
+const firstMinorWithoutDistroCheck = 33
+
+/**
+ * The only possible conversion is from k3s to k8s, and it cannot be undone. Sources: pkg/k8s/migrate.go and
+ * `ValidateDistroChanges` in config/config.go of loft-sh/vcluster; vcluster-docs distro-migration.mdx.
+ */
+export function listDistroChangeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const oldDistro = getReleaseDistro(from)
+  const newDistro = getReleaseDistro(to)
+  if (oldDistro === newDistro) return []
+
+  const paths = [newDistro, oldDistro].map((distro) =>
+    splitDottedPath(`controlPlane.distro.${distro}.enabled`),
+  )
+  const newMinor = getChartMinorNumber(to)
+  const hasDistroCheck = newMinor < firstMinorWithoutDistroCheck
+  const canConvert = oldDistro === 'k3s' && newMinor >= firstMinorConvertingK3s
+  if (!canConvert) return [createEffect(hasDistroCheck ? 'distro-refused' : 'distro-unchecked', paths)]
+
+  const conversionEffect = createEffect(hasDistroCheck ? 'distro-converted' : 'distro-converted-late', paths)
+  // If the store is outside the control-plane pod, the conversion must recreate all pods of the tenants.
+  const isStoreInControlPlanePod = isInControlPlane(getReleaseStore(to))
+  if (isStoreInControlPlanePod) return [conversionEffect]
+  return [conversionEffect, createEffect('tenant-pods-recreated', paths)]
+}
+
+export function getReleaseDistro(release: RenderedRelease): ReturnType<typeof resolveDistro> {
+  return resolveDistro(release.effective, getChartMinorNumber(release))
+}
