@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { withPreset } from '../../wizard/steps/start/follow.ts'
 import { allPresets } from '../../wizard/steps/start/presets.ts'
 import { apply } from '../apply.ts'
 import { type StatedClusterFacts, type Config, defaultConfig } from '../config.ts'
@@ -16,6 +15,7 @@ import { getAtPath, isPathPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { listScalars } from '../text/values/leaves.ts'
 import { endsOf, sampleOf, isExhaustive } from '../../testing/test-depth.setup.ts'
+import { withPreset } from '../../wizard/steps/start/switch-preset.ts'
 
 const letters = (value: Json | undefined): string =>
   JSON.stringify(value ?? null)

@@ -44,7 +44,7 @@ export function perform(config: Config, action: Action, charts: LoadedCharts): C
   // Any other action keeps the purpose, unless it brings a new starting point.
   const isStartingPointAnswer = action.type === 'answer' && action.control === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== config.start.presetId
-  return keepPurpose(config, newConfig, hasNewStartingPoint)
+  return keepPurpose(config, newConfig, { hasNewStartingPoint })
 }
 
 /** Lists the charts that must be loaded before an action is performed. */

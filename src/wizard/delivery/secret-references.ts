@@ -17,8 +17,8 @@ import {
 } from '../../core/index.ts'
 import { toTextOrFallback } from '../form/words.ts'
 import { buildSecretVariable } from '../form/variable-rows.ts'
-import { withLoginSecret } from '../steps/start/proxy.ts'
 import type { Config } from '../../core/config.ts'
+import { withLoginSecret } from '../steps/start/proxy-variables.ts'
 
 // Moves passwords out of the values: an environment variable with a password reads it from a Kubernetes
 // Secret instead, so that all files can be committed to Git.

@@ -10,11 +10,11 @@ import { internetAccessSetUp, kubeletMetricsSetUp, tokenSecretsSetUp } from '../
 import { containerLimitsSetUp, networkIsolationSetUp, quotaSetUp } from '../steps/isolation/policies.ts'
 import { scheduledSnapshotSetUps } from '../steps/persistence/backups.ts'
 import { etcdBackupsSetUp } from '../steps/persistence/etcd-backups.ts'
-import { nodeSelectionSetUp } from '../steps/scheduling/which-nodes.ts'
 import { httpProxySetUp } from '../steps/start/proxy.ts'
 import { dnsZonesSetUp } from '../steps/workloads/dns-zones.ts'
 import { cloudIdentitySetUp } from '../steps/workloads/features.ts'
 import type { SetUp } from './set-up.ts'
+import { nodeSelectionSetUp } from '../steps/scheduling/node-selection-set-up.ts'
 
 /** Owns no settings. It only adds a step after the installation that tests the network policies. */
 const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyTestSteps }

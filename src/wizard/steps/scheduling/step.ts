@@ -24,16 +24,14 @@ interface ScheduledComponent {
   readonly id: PodComponentId
   readonly title: string
   readonly when: ConfigCondition
-  /**
-   * `scheduling` and `priority` are dotted paths. Both are needed, because CoreDNS has its priority class
-   * outside its scheduling settings.
-   */
-  readonly scheduling: string
-  readonly priority: string
-  /** The label `app` of its pods; null for CoreDNS. */
-  readonly app: string | null
-  readonly affinity: Pick<FieldEntry, 'title' | 'help'>
-  readonly spread: Pick<FieldEntry, 'title' | 'example'>
+  /** The dotted path under which its node selector, tolerations and affinity are. */
+  readonly schedulingPath: string
+  /** A dotted path. CoreDNS has its priority class outside its scheduling settings. */
+  readonly priorityClassPath: string
+  /** The value of the label `app` on its pods; null for CoreDNS. */
+  readonly appLabel: string | null
+  readonly affinityField: Pick<FieldEntry, 'title' | 'help'>
+  readonly topologySpreadField: Pick<FieldEntry, 'title' | 'example'>
 }
 
 const etcdSchedulingPath = 'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling'
@@ -43,110 +41,121 @@ const components: readonly ScheduledComponent[] = [
     id: 'controlPlane',
     title: 'Control plane',
     when: always,
-    scheduling: 'controlPlane.statefulSet.scheduling',
-    priority: 'controlPlane.statefulSet.scheduling.priorityClassName',
-    app: 'vcluster',
-    affinity: { title: 'Control-plane affinity', help: 'Includes the anti-affinity chosen above.' },
-    spread: { title: 'Control-plane topology spread', example: yamlExamples.controlPlaneSpread },
+    schedulingPath: 'controlPlane.statefulSet.scheduling',
+    priorityClassPath: 'controlPlane.statefulSet.scheduling.priorityClassName',
+    appLabel: 'vcluster',
+    affinityField: { title: 'Control-plane affinity', help: 'Includes the anti-affinity chosen above.' },
+    topologySpreadField: { title: 'Control-plane topology spread', example: yamlExamples.controlPlaneSpread },
   },
   {
     id: 'etcd',
     title: 'etcd',
     when: hasEtcdPods,
-    scheduling: etcdSchedulingPath,
-    priority: `${etcdSchedulingPath}.priorityClassName`,
-    app: 'vcluster-etcd',
-    affinity: { title: 'etcd affinity', help: 'Replaces the chart default (prefer different nodes).' },
-    spread: { title: 'etcd topology spread', example: yamlExamples.etcdSpread },
+    schedulingPath: etcdSchedulingPath,
+    priorityClassPath: `${etcdSchedulingPath}.priorityClassName`,
+    appLabel: 'vcluster-etcd',
+    affinityField: { title: 'etcd affinity', help: 'Replaces the chart default (prefer different nodes).' },
+    topologySpreadField: { title: 'etcd topology spread', example: yamlExamples.etcdSpread },
   },
   {
     id: 'coredns',
     title: 'CoreDNS',
     when: runsDnsPods,
-    scheduling: 'controlPlane.coredns.deployment',
-    priority: 'controlPlane.coredns.priorityClassName',
-    app: null,
-    affinity: { title: 'CoreDNS affinity', help: 'Applies in addition to its topology spread.' },
-    spread: { title: 'CoreDNS topology spread', example: yamlExamples.coreDnsSpread },
+    schedulingPath: 'controlPlane.coredns.deployment',
+    priorityClassPath: 'controlPlane.coredns.priorityClassName',
+    appLabel: null,
+    affinityField: { title: 'CoreDNS affinity', help: 'Applies in addition to its topology spread.' },
+    topologySpreadField: { title: 'CoreDNS topology spread', example: yamlExamples.coreDnsSpread },
   },
 ]
 
-const buildSpreadRow = ({ id, title, when, app, scheduling }: ScheduledComponent): FormTableRow => ({
-  id,
-  title,
-  when,
-  cells: {
-    nodes: { entries: [nodeSpreadQuestions[id]] },
-    zones: {
-      entries: [
-        defineSpreadQuestion({
-          choice: `zones-${id}`,
-          app,
-          path: `${scheduling}.topologySpreadConstraints`,
-          over: 'zones',
-          help: 'Required: pods stay Pending if nodes have no zone label.',
-        }),
-      ],
-    },
-  },
-})
+/**
+ * Builds a component's row in the table "Keep replicas apart", with one question for nodes and one for zones.
+ */
+function buildKeepApartRow({ id, title, when, appLabel, schedulingPath }: ScheduledComponent): FormTableRow {
+  const antiAffinityQuestion = nodeSpreadQuestions[id]
+  const topologySpreadQuestion = defineSpreadQuestion({
+    choice: `zones-${id}`,
+    app: appLabel,
+    path: `${schedulingPath}.topologySpreadConstraints`,
+    over: 'zones',
+    help: 'Required: pods stay Pending if nodes have no zone label.',
+  })
+  return {
+    id,
+    title,
+    when,
+    cells: { nodes: { entries: [antiAffinityQuestion] }, zones: { entries: [topologySpreadQuestion] } },
+  }
+}
 
-const defineManagementPolicyField = (scheduling: string): FieldEntry => ({
-  path: `${scheduling}.podManagementPolicy`,
+const defineManagementPolicyField = (schedulingPath: string): FieldEntry => ({
+  path: `${schedulingPath}.podManagementPolicy`,
   title: 'Pod management policy',
   help: 'Whether replicas start together or one at a time.',
   options: ['Parallel', 'OrderedReady'],
 })
 
-const buildPlacementTab = ({ id, title, when, scheduling, priority }: ScheduledComponent): ComponentTab => ({
+function buildPlacementTab({
+  id,
   title,
   when,
-  entries: [
+  schedulingPath,
+  priorityClassPath,
+}: ScheduledComponent): ComponentTab {
+  const entries: FieldEntry[] = [
     {
-      path: `${scheduling}.nodeSelector`,
+      path: `${schedulingPath}.nodeSelector`,
       title: 'Node selector',
       help: 'Only nodes with all of these labels.',
       example: yamlExamples.nodeSelector,
     },
     {
-      path: `${scheduling}.tolerations`,
+      path: `${schedulingPath}.tolerations`,
       title: 'Tolerations',
       help: 'Allows tainted nodes, but does not prefer them.',
       example: yamlExamples.tolerations,
     },
     {
-      path: priority,
+      path: priorityClassPath,
       title: 'Priority class',
       help: 'Pods with a higher priority are evicted last.',
       example: 'high-priority',
       format: 'dns-subdomain',
       suggestions: suggestHostClasses('priorityClasses'),
     },
-    // CoreDNS is a Deployment, and only StatefulSets have a pod management policy.
-    ...(id === 'coredns' ? [] : [defineManagementPolicyField(scheduling)]),
-  ],
-})
-
-const yamlRuleFields = components.flatMap(({ when, scheduling, affinity, spread }): readonly FieldEntry[] => [
-  { path: `${scheduling}.affinity`, ...affinity, example: yamlExamples.nodeAffinity, when },
-  {
-    path: `${scheduling}.topologySpreadConstraints`,
-    ...spread,
-    help: 'Includes the topology spread chosen above.',
-    when,
-  },
-])
-
-/** Counts the items of all lists in a value: affinity terms or topology spread constraints. */
-function countRules(value: Json | undefined): number {
-  if (Array.isArray(value)) return value.length
-  return isObject(value) ? Object.values(value).reduce<number>((sum, child) => sum + countRules(child), 0) : 0
+  ]
+  // CoreDNS is a Deployment, and only StatefulSets have a pod management policy.
+  const isStatefulSet = id !== 'coredns'
+  if (isStatefulSet) entries.push(defineManagementPolicyField(schedulingPath))
+  return { title, when, entries }
 }
 
-const summariseRules: Summariser = (config, view) => {
-  const count = yamlRuleFields
-    .filter(({ when }) => when?.(config, view))
-    .reduce((sum, { path }) => sum + countRules(getDottedValue(view.effective, path)), 0)
+const affinityAndSpreadFields = components.flatMap(
+  ({ when, schedulingPath, affinityField, topologySpreadField }): readonly FieldEntry[] => [
+    { path: `${schedulingPath}.affinity`, ...affinityField, example: yamlExamples.nodeAffinity, when },
+    {
+      path: `${schedulingPath}.topologySpreadConstraints`,
+      ...topologySpreadField,
+      help: 'Includes the topology spread chosen above.',
+      when,
+    },
+  ],
+)
+
+/** Counts the items of all lists in a value: affinity terms or topology spread constraints. */
+function countConstraints(value: Json | undefined): number {
+  if (Array.isArray(value)) return value.length
+  if (!isObject(value)) return 0
+  return Object.values(value).reduce<number>((sum, child) => sum + countConstraints(child), 0)
+}
+
+const summariseConstraints: Summariser = (config, view) => {
+  const visibleFields = affinityAndSpreadFields.filter(({ when }) => when?.(config, view))
+  const count = visibleFields.reduce(
+    (sum, { path }) => sum + countConstraints(getDottedValue(view.effective, path)),
+    0,
+  )
   return count === 1 ? t`1 rule` : t`${count} rules`
 }
 
@@ -162,7 +171,7 @@ export const schedulingStep: Step = {
           { id: 'nodes', title: 'Anti-affinity', note: 'different nodes' },
           { id: 'zones', title: 'Topology spread', note: 'different zones' },
         ],
-        rows: components.map(buildSpreadRow),
+        rows: components.map(buildKeepApartRow),
       },
     },
     {
@@ -170,7 +179,11 @@ export const schedulingStep: Step = {
       isTitleHidden: true,
       tabs: components.map(buildPlacementTab),
       collapsibleSections: [
-        { title: 'Affinity and spread as YAML', summarise: summariseRules, entries: yamlRuleFields },
+        {
+          title: 'Affinity and spread as YAML',
+          summarise: summariseConstraints,
+          entries: affinityAndSpreadFields,
+        },
       ],
     },
   ],

@@ -13,6 +13,7 @@ import { setUps } from '../../set-ups/index.ts'
 import { regenerateStartingPoint } from './follow.ts'
 import { buildPresetInput } from './write.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
 // as its platform. `cluster.previous` is set if the virtual cluster is already installed.
@@ -32,38 +33,61 @@ function renameInSelectors(value: Json, oldName: string, newName: string): Json 
 
 /**
  * Applies a patch. If it changes the name or the host cluster, this also adapts the values of the starting
- * point, the label selectors, the set-ups (features that take several settings) and the values saved for
- * earlier answers.
- *
- * For an installed release, a new name only corrects the name that we had assumed, so the selectors keep the
- * old one.
+ * point, the label selectors and the settings that depend on the platform. Values that the wizard has saved,
+ * in case the user returns to an earlier answer, are adapted too.
  */
 export function applyPatchAndAdapt(
   config: Config,
   { release, cluster, host, ...otherChanges }: ConfigPatch,
 ): Config {
-  const before = apply(config, otherChanges)
-  const patch = {
+  const factsPatch = {
     ...(release && { release }),
     ...(cluster && { cluster }),
     ...(host !== undefined && { host }),
   }
-  const after = apply(before, patch)
-  // Nothing needs adapting if the facts from which values are generated are the same.
-  if (isSameJson({ ...buildPresetInput(before) }, { ...buildPresetInput(after) })) return after
-  const oldPlatform = before.cluster.platform
-  const newPlatform = after.cluster.platform
-  const selectorName = before.cluster.previous ? before.release.name : after.release.name
+  const configWithOldFacts = apply(config, otherChanges)
+  const configWithNewFacts = apply(configWithOldFacts, factsPatch)
+  if (haveSameGeneratorInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
+
+  // For an installed release, a new name only corrects the name that we had assumed, so the values keep the
+  // old one.
+  const isInstalled = Boolean(configWithOldFacts.cluster.previous)
+  const oldName = configWithOldFacts.release.name
+  const isNameCorrected = isInstalled && configWithNewFacts.release.name !== oldName
   const adaptValues = (values: JsonObject): JsonObject => {
-    let adaptedValues = renameInSelectors(values, before.release.name, selectorName) as JsonObject
-    if (oldPlatform === newPlatform) return adaptedValues
-    // `move` adapts a set-up to another platform.
-    for (const { adaptToPlatform } of setUps)
-      if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
-    return adaptedValues
+    const newName = isInstalled ? oldName : configWithNewFacts.release.name
+    const renamedValues = renameInSelectors(values, oldName, newName) as JsonObject
+    return adaptSetUpsToPlatform(
+      renamedValues,
+      configWithOldFacts.cluster.platform,
+      configWithNewFacts.cluster.platform,
+    )
   }
-  const newConfig = selectorName === after.release.name ? regenerateStartingPoint(before, patch) : after
-  return rewriteSavedValues(apply(newConfig, { overrides: adaptValues(newConfig.overrides) }), adaptValues)
+  const regeneratedConfig = isNameCorrected
+    ? configWithNewFacts
+    : regenerateStartingPoint(configWithOldFacts, factsPatch)
+  const adaptedConfig = apply(regeneratedConfig, { overrides: adaptValues(regeneratedConfig.overrides) })
+  return rewriteSavedValues(adaptedConfig, adaptValues)
+}
+
+/** Checks whether two configs agree in all facts from which a starting point is generated. */
+function haveSameGeneratorInput(oldConfig: Config, newConfig: Config): boolean {
+  // The copies are for TypeScript, which does not accept an interface as JSON.
+  return isSameJson({ ...buildPresetInput(oldConfig) }, { ...buildPresetInput(newConfig) })
+}
+
+/** Lets each set-up (a feature that takes several settings, such as a node pool) adapt its own values. */
+function adaptSetUpsToPlatform(
+  values: JsonObject,
+  oldPlatform: Platform | null,
+  newPlatform: Platform | null,
+): JsonObject {
+  if (oldPlatform === newPlatform) return values
+  let adaptedValues = values
+  for (const { adaptToPlatform } of setUps) {
+    if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
+  }
+  return adaptedValues
 }
 
 /**
@@ -74,12 +98,9 @@ export function buildRenamePatch(config: Config, name: string): ConfigPatch {
   const release = { ...config.release, ...renameRelease(config.release, name) }
   const { previous } = config.cluster
   if (!previous) return confirmFacts(config, ['name'], { release })
-  // An installer that was named after the release gets the new name, too.
   const { installer } = previous
-  return installer?.name === config.release.name
-    ? {
-        release,
-        cluster: { previous: { ...previous, installer: buildDefaultInstaller(installer.tool, release) } },
-      }
-    : { release }
+  const isInstallerNamedAfterRelease = installer?.name === config.release.name
+  if (!isInstallerNamedAfterRelease) return { release }
+  const renamedInstaller = buildDefaultInstaller(installer.tool, release)
+  return { release, cluster: { previous: { ...previous, installer: renamedInstaller } } }
 }

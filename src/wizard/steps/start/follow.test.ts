@@ -9,11 +9,12 @@ import {
 } from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import { withPresetOption, withPreset, regenerateStartingPoint } from './follow.ts'
+import { regenerateStartingPoint } from './follow.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
 import { recogniseStart } from './recognise.ts'
 import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
+import { withPreset, withPresetOption } from './switch-preset.ts'
 
 const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>

@@ -16,96 +16,138 @@ import { platformHeadingSuffixes } from './write.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
-// Opens another values file, or takes one that is pasted into the editor. If the file was downloaded from the
-// wizard, its comments tell us the chart version, the platform, the name and the starting point.
+// Builds the config patches for opening another values file, and for typing or pasting in the editor. If the
+// file is a download from the wizard, its comments tell us the chart version, the platform, the name and the
+// starting point.
 
-/** A download of release 1.2.0 has its heading within this many lines. */
-const maxHeadingLines = 5
+/**
+ * A download of wizard 1.2.0 has a title such as `# Highly available on Amazon EKS, vCluster 0.36` within
+ * this many lines.
+ */
+const titleSearchLineCount = 5
 /** A pasted download counts as another file if one of this many first lines is new. */
-const headerLineCount = 4
+const identifyingLineCount = 4
 
-/** The facts about a virtual cluster that the comments of a downloaded file record. */
+const unknownRelease = { name: '', namespace: '' }
+
+/**
+ * Clears what belonged to the previous file and may contain its passwords: the values saved for earlier
+ * answers (`aside`), and the list of what the user has marked as not secret.
+ */
+const fileStateReset = { aside: [], notSecret: [] } as const
+
+/**
+ * The facts about a virtual cluster that the comments of a download record. An unknown name or namespace is
+ * an empty string.
+ */
 export interface DownloadFacts extends Omit<FileHeader, 'platform' | 'origin'> {
   readonly platform: Platform | null
 }
 
-/**
- * Returns null unless the wizard wrote the file. Files from release 1.2.0 have only the minor version, the
- * platform, and a name in their selectors.
- */
-export function readDownloadFacts(text: string): DownloadFacts | null {
-  const header = readFileHeader(text)
-  if (header) return { ...header, platform: platformIds.find((id) => id === header.platform) ?? null }
-  const heading = text.split(/\r?\n/, maxHeadingLines).find(isHeading)
-  if (heading === undefined) return null
-  // A heading looks like `# Highly available on Amazon EKS, vCluster 0.36`. An empty name or namespace is
-  // unknown.
-  return {
-    version: heading.split(' ').at(-1) ?? '',
-    platform:
-      platformIds.find((id) => id !== 'other' && heading.includes(`${platformHeadingSuffixes[id]},`)) ?? null,
-    zones: null,
-    name: renameToMatchSelectors(parseStartValues(text), { name: '', namespace: '' }).name,
-    namespace: '',
-  }
+/** How much of the editor's text has changed. Empty and repeated lines do not count. */
+interface TextChange {
+  /** Typing changes one line at a time, so a larger change was pasted. */
+  readonly isPasted: boolean
+  readonly isMostlyNew: boolean
+  readonly hasNewFirstLines: boolean
 }
 
-/** Clears the state that belonged to the previous file, and may contain its passwords. */
-const fileStateReset = { aside: [], notSecret: [] } as const
+/**
+ * Returns the patch for a change of the editor's text from `shownText` to `newText`. Pasted text may count as
+ * opening another file.
+ */
+export function editFile(config: Config, newText: string, shownText: string): ConfigPatch {
+  const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(
+    config.invalidText ?? shownText,
+    newText,
+  )
+  if (!isPasted) return buildTypedTextPatch(config, newText, shownText)
+
+  const isDownload = readDownloadFacts(newText) !== null
+  const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
+  if (!isAnotherFile) return { ...buildTypedTextPatch(config, newText, shownText), ...fileStateReset }
+
+  // Text that replaces invalid text is normally merged with the current values. Another file must not be.
+  const configWithoutInvalidText = { ...config, invalidText: null }
+  const filePatch = buildTypedTextPatch(configWithoutInvalidText, newText, shownText)
+  const isInstalled = Boolean(config.cluster.previous)
+  return openFile(config, isInstalled ? filePatch : { ...filePatch, ...buildVersionAndNamePatch(newText) })
+}
 
 /**
- * Completes a patch that opens another file. A running cluster gets no starting point, because that would
- * change its values unasked.
+ * Adds the platform, the zones and the starting point to a patch that opens another file. An installed
+ * virtual cluster gets no starting point, because that would change its values unasked.
  */
-export function openFile(config: Config, file: ConfigPatch): ConfigPatch {
-  const facts = readDownloadFacts(file.text ?? '')
-  const cluster = { ...file.cluster, ...(facts && { platform: facts.platform, zones: facts.zones }) }
-  const patch = { ...file, ...fileStateReset, cluster, start: emptyStartingPoint }
+export function openFile(config: Config, filePatch: ConfigPatch): ConfigPatch {
+  const facts = readDownloadFacts(filePatch.text ?? '')
+  const recordedCluster = facts ? { platform: facts.platform, zones: facts.zones } : {}
+  const cluster = { ...filePatch.cluster, ...recordedCluster }
+  const patch = { ...filePatch, ...fileStateReset, cluster, start: emptyStartingPoint }
   const openedConfig = apply(config, patch)
-  if (openedConfig.cluster.previous || openedConfig.invalidText !== null) return patch
+  const isInstalled = Boolean(openedConfig.cluster.previous)
+  const isInvalidYaml = openedConfig.invalidText !== null
+  if (isInstalled || isInvalidYaml) return patch
   const { start, text } = recogniseStart(openedConfig)
   return { ...patch, start, text }
 }
 
+/** Returns null unless the wizard wrote the file. */
+export function readDownloadFacts(text: string): DownloadFacts | null {
+  const header = readFileHeader(text)
+  if (!header) return parseOldDownload(text)
+  return { ...header, platform: platformIds.find((id) => id === header.platform) ?? null }
+}
+
 /**
- * Returns the patch that takes the chart version and the names from a download that is pasted into the
- * editor.
+ * Downloads of wizard 1.2.0 have only a title with the chart's minor version and the platform. The release
+ * name is in their label selectors.
  */
+function parseOldDownload(text: string): DownloadFacts | null {
+  const title = text.split(/\r?\n/, titleSearchLineCount).find(isHeading)
+  if (title === undefined) return null
+  const version = title.split(' ').at(-1) ?? ''
+  const platform =
+    platformIds.find((id) => id !== 'other' && title.includes(`${platformHeadingSuffixes[id]},`)) ?? null
+  const releaseInSelectors = renameToMatchSelectors(parseStartValues(text), unknownRelease)
+  return {
+    version,
+    platform,
+    zones: null,
+    name: releaseInSelectors.name,
+    namespace: unknownRelease.namespace,
+  }
+}
+
+function classifyTextChange(oldText: string, newText: string): TextChange {
+  const oldLines = collectLines(oldText)
+  const newLines = collectLines(newText)
+  const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length
+  const removedLineCount = oldLines.size - keptLineCount
+  const addedLineCount = newLines.size - keptLineCount
+  const keepsNoLine = keptLineCount === 0
+  const newFirstLines = [...newLines].slice(0, identifyingLineCount)
+  return {
+    isPasted: keepsNoLine || removedLineCount > 1 || addedLineCount > 1,
+    isMostlyNew: newLines.size > 1 && (keepsNoLine || removedLineCount > keptLineCount),
+    hasNewFirstLines: newFirstLines.some((line) => !oldLines.has(line)),
+  }
+}
+
+function collectLines(text: string): ReadonlySet<string> {
+  return new Set(text.split('\n').filter((line) => line.trim() !== ''))
+}
+
+/** Returns the patch that takes the chart version, the name and the namespace from a download. */
 function buildVersionAndNamePatch(text: string): ConfigPatch {
   const facts = readDownloadFacts(text)
   if (!facts) return {}
   const { version, name, namespace } = facts
-  const chart = chartMinorsNewestFirst.find((minor) => `${version}.`.startsWith(`${minor}.`))
-  let release: ConfigPatch['release']
-  if (namespace) release = { name, namespace }
-  // An old download has no namespace, and its name only in the selectors.
-  else if (name) release = renameToMatchSelectors(parseStartValues(text), defaultConfig.release)
-  return { ...(chart && { chart }), ...(release && { release }) }
-}
-
-const collectLines = (text: string): ReadonlySet<string> =>
-  new Set(text.split('\n').filter((line) => line.trim() !== ''))
-
-/**
- * Returns the patch for a change of the editor's text. Typing changes one line at a time, so a larger change
- * was pasted, and may be another file.
- */
-export function editFile(config: Config, newText: string, shownText: string): ConfigPatch {
-  const oldLines = collectLines(config.invalidText ?? shownText)
-  const newLines = collectLines(newText)
-  const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length
-  const isPasted = keptLineCount === 0 || Math.max(oldLines.size, newLines.size) - keptLineCount > 1
-  if (!isPasted) return buildTypedTextPatch(config, newText, shownText)
-
-  const isMostlyNew = newLines.size > 1 && (keptLineCount === 0 || 2 * keptLineCount < oldLines.size)
-  const isDownload = readDownloadFacts(newText) !== null
-  const hasNewFirstLines = [...newLines].slice(0, headerLineCount).some((line) => !oldLines.has(line))
-  const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
-  if (!isAnotherFile) return { ...buildTypedTextPatch(config, newText, shownText), ...fileStateReset }
-
-  const filePatch = buildTypedTextPatch({ ...config, invalidText: null }, newText, shownText)
-  return openFile(
-    config,
-    config.cluster.previous ? filePatch : { ...filePatch, ...buildVersionAndNamePatch(newText) },
+  const chartMinor = chartMinorsNewestFirst.find(
+    (minor) => version === minor || version.startsWith(`${minor}.`),
   )
+  const versionPatch = chartMinor ? { chart: chartMinor } : {}
+  if (namespace) return { ...versionPatch, release: { name, namespace } }
+  if (!name) return versionPatch
+  // An old download has no namespace, and its name only in the label selectors.
+  return { ...versionPatch, release: renameToMatchSelectors(parseStartValues(text), defaultConfig.release) }
 }

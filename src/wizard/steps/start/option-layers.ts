@@ -14,16 +14,17 @@ import type { PresetOptionId } from './presets.ts'
 import type { PresetValuesLayer } from './preset-values.ts'
 import { buildControlPlaneLimits } from '../isolation/control-plane-limits.ts'
 
-// The values that the options on the Start step ("No internet access", "Non-root pods only") and OpenShift
-// add to a starting point, which is a ready-made configuration. Each is a `PresetValuesLayer`: values and
-// comments that are merged over those of the layers before it.
+// The values that the form's options ("No internet access", "Non-root pods only") and the platform OpenShift
+// add to a preset, which is a ready-made configuration. Each is a layer: values and comments that are merged
+// over those of the preset and of earlier layers.
 
 const etcdPath = 'controlPlane.backingStore.etcd.deploy'
-const hasEtcd = (values: JsonObject): boolean => getDottedValue(values, `${etcdPath}.enabled`) === true
+const hasDeployedEtcd = (values: JsonObject): boolean =>
+  getDottedValue(values, `${etcdPath}.enabled`) === true
 
 const imagePullSecrets = [{ name: 'regcred' }]
 
-const offline: PresetValuesLayer = {
+const offlineLayer: PresetValuesLayer = {
   buildValues: () => ({
     controlPlane: {
       advanced: {
@@ -33,21 +34,23 @@ const offline: PresetValuesLayer = {
     },
     telemetry: { enabled: false },
   }),
-  // The settings that the user must fill in.
   comments: [fileComments.pullSecret],
   pathsToFillIn: [defaultImageRegistryPath.split('.')],
 }
 
-const rootless: PresetValuesLayer = {
+/** Runs the control plane, etcd and the tenants' pods without root. */
+const rootlessLayer: PresetValuesLayer = {
   buildValues: (presetInput, baseValues) => {
     // OpenShift assigns each pod a user ID from the range of its namespace and rejects others.
-    const security = buildRestrictedSecurityContexts({
-      userId: presetInput.platform === 'openshift' ? null : nonRootUserId,
-    })
+    const isUserIdAssigned = presetInput.platform === 'openshift'
+    const security = buildRestrictedSecurityContexts({ userId: isUserIdAssigned ? null : nonRootUserId })
+    const etcdValues: JsonObject = hasDeployedEtcd(baseValues)
+      ? { backingStore: { etcd: { deploy: { statefulSet: { security } } } } }
+      : {}
     return {
       controlPlane: {
         statefulSet: { security },
-        ...(hasEtcd(baseValues) ? { backingStore: { etcd: { deploy: { statefulSet: { security } } } } } : {}),
+        ...etcdValues,
         distro: { [readDistroId(baseValues)]: { securityContext: security.containerSecurityContext } },
       },
       policies: { podSecurityStandard: 'restricted' },
@@ -60,16 +63,15 @@ const resourcesPath = 'controlPlane.statefulSet.resources'
 const replicasPath = 'controlPlane.statefulSet.highAvailability.replicas'
 
 /**
- * Returns ten times the chart's quota if the control plane alone would exceed its CPU. Otherwise, returns no
- * values.
+ * Returns the settings under `policies.resourceQuota` that raise the chart's default quota tenfold. Returns
+ * no settings if the CPU requests of the control plane fit into the default quota.
  */
-function buildTenfoldQuota(baseValues: JsonObject): JsonObject {
+function buildLargeResourceQuota(baseValues: JsonObject): JsonObject {
   const defaultQuotaCpu = 10
-  const cpu =
-    Number(getDottedValue(baseValues, replicasPath) ?? 1) *
-    Number(getDottedValue(baseValues, `${resourcesPath}.requests.cpu`))
-  // False for NaN too, which a missing request or one such as `500m` gives.
-  const exceedsQuota = cpu > defaultQuotaCpu
+  const replicaCount = Number(getDottedValue(baseValues, replicasPath) ?? 1)
+  const cpuPerReplica = Number(getDottedValue(baseValues, `${resourcesPath}.requests.cpu`))
+  // A missing request, or one such as `500m`, gives NaN and so counts as fitting.
+  const exceedsQuota = replicaCount * cpuPerReplica > defaultQuotaCpu
   if (!exceedsQuota) return {}
   return {
     quota: {
@@ -91,31 +93,35 @@ function buildTenfoldQuota(baseValues: JsonObject): JsonObject {
 }
 
 /**
- * Earlier releases of the wizard offered this option on Start, so their links and drafts may still contain
+ * Isolates untrusted tenants with limits, a quota, network policies and the restricted pod security standard.
+ * The form no longer offers this option, but links and drafts of earlier releases of the wizard may contain
  * it.
  */
-const untrusted: PresetValuesLayer = {
-  buildValues: (presetInput, baseValues) =>
-    mergeValuesFiles([
+const untrustedTenantsLayer: PresetValuesLayer = {
+  buildValues: (presetInput, baseValues) => {
+    const hardenedValues = buildHardenedValues(presetInput.chartMinor)
+    const nodePortQuotaValues = buildRaisedQuota(computeNodePortShare(baseValues))
+    const networkValues = buildNetworkIsolationValues(
+      presetInput,
+      mergeValuesFiles([hardenedValues, baseValues]),
+    )
+    return mergeValuesFiles([
       buildControlPlaneLimits(baseValues),
       { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },
-      { policies: { resourceQuota: buildTenfoldQuota(baseValues) } },
-      buildRaisedQuota(computeNodePortShare(baseValues)),
-      buildNetworkIsolationValues(
-        presetInput,
-        mergeValuesFiles([buildHardenedValues(presetInput.chartMinor), baseValues]),
-      ),
-      buildHardenedValues(presetInput.chartMinor),
+      { policies: { resourceQuota: buildLargeResourceQuota(baseValues) } },
+      nodePortQuotaValues,
+      networkValues,
+      hardenedValues,
       { policies: { podSecurityStandard: 'restricted' } },
-    ]),
+    ])
+  },
   comments: [fileComments.quota, fileComments.network],
 }
 
-/** The layer of each option. */
 export const presetOptionLayers: Readonly<Record<PresetOptionId, PresetValuesLayer>> = {
-  offline,
-  rootless,
-  untrusted,
+  offline: offlineLayer,
+  rootless: rootlessLayer,
+  untrusted: untrustedTenantsLayer,
 }
 
 /**

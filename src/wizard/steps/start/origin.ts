@@ -14,8 +14,8 @@ import type { Config } from '../../../core/config.ts'
 const cachedFileCount = 8
 
 /**
- * Parses the file of a starting point. The last results are cached, because one click tries several answers
- * that lead to the same few files.
+ * Parses a values file. Invalid YAML gives no values. The last results are cached, because the wizard reads
+ * the same few starting-point files many times while it handles one click.
  */
 export const parseStartValues = memoizeRecent((text: string): JsonObject => {
   const result = readValues(text)
@@ -23,5 +23,7 @@ export const parseStartValues = memoizeRecent((text: string): JsonObject => {
 }, cachedFileCount)
 
 /** Checks whether the value at `path` differs from that of the starting point. */
-export const differsFromStart = ({ start, overrides }: Config, path: Path): boolean =>
-  !isSameJson(getAtPath(parseStartValues(start.text), path), getAtPath(overrides, path))
+export function differsFromStart({ start, overrides }: Config, path: Path): boolean {
+  const startingPointValues = parseStartValues(start.text)
+  return !isSameJson(getAtPath(startingPointValues, path), getAtPath(overrides, path))
+}

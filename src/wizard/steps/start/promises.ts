@@ -6,42 +6,46 @@ import { countToleratedFailures } from '../high-availability/failures.ts'
 import { allPresets, type PresetId } from './presets.ts'
 import type { Config } from '../../../core/config.ts'
 
-// Decides which card is selected on the Start step. Each starting point (a ready-made configuration) makes a
-// promise, such as "keeps running when a node fails". When the user's edits break that promise, the card
-// "Your own values" is selected instead.
+// Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
+// gives a guarantee, such as "keeps running when a node fails". When the user's edits break that guarantee,
+// the card "Your own values" is selected instead.
 
-type PromiseCheck = (topology: Topology, input: ConfigWithView) => boolean
+type GuaranteeCheck = (topology: Topology, state: ConfigWithView) => boolean
 
-/** Values that cannot be rendered have errors of their own, so only their replicas and store count. */
-const survivesNodeFailure: PromiseCheck = ({ controlPlaneReplicas, store }, input) => {
+export interface PresetCardAnswers {
+  readonly chosen: string
+  /** The answer of the card "Your own values", or null if that card is not offered. */
+  readonly own: string | null
+}
+
+const survivesNodeFailure: GuaranteeCheck = ({ controlPlaneReplicas, store }, state) => {
   if (store === 'sqlite' || controlPlaneReplicas <= 1) return false
-  const toleratedFailures = countToleratedFailures(input)
+  const toleratedFailures = countToleratedFailures(state)
+  // The count is null if the chart cannot be rendered. That is reported elsewhere, and breaks no guarantee.
   return toleratedFailures === null || toleratedFailures > 0
 }
 
 const survivesWithStore =
-  (requiredStore: Store): PromiseCheck =>
-  (topology, input) =>
-    topology.store === requiredStore && survivesNodeFailure(topology, input)
+  (requiredStore: Store): GuaranteeCheck =>
+  (topology, state) =>
+    topology.store === requiredStore && survivesNodeFailure(topology, state)
 
 const hasEtcdVolumes = whenSettingIsTrue(
   'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled',
 )
 
-/** Checks whether the data is lost with a pod. `data` is the kind of the control plane's data volume. */
-const losesData: PromiseCheck = ({ store, dataVolumeKind }, { config, view }) =>
-  store === 'deployed-etcd'
-    ? !hasEtcdVolumes(config, view)
-    : !store.startsWith('external') && dataVolumeKind === 'emptyDir'
+/** Checks whether the data of the virtual cluster is lost when a pod is deleted. */
+const losesData: GuaranteeCheck = ({ store, dataVolumeKind }, { config, view }) => {
+  if (store === 'deployed-etcd') return !hasEtcdVolumes(config, view)
+  const isExternalStore = store.startsWith('external')
+  return !isExternalStore && dataVolumeKind === 'emptyDir'
+}
 
-/**
- * Checks for the promise on each card. Starting points without a host cluster differ only in their machines,
- * so most of them need no check.
- */
-const promiseChecks: Readonly<Partial<Record<PresetId, PromiseCheck>>> = {
-  ha: (topology, input) => survivesNodeFailure(topology, input) && !losesData(topology, input),
-  'try-out': (topology, input) => topology.controlPlaneReplicas === 1 && !losesData(topology, input),
-  'throw-away': (topology, input) => topology.controlPlaneReplicas === 1 && losesData(topology, input),
+/** Presets without a host cluster differ only in their machines, so most of them need no check. */
+const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeCheck>>> = {
+  ha: (topology, state) => survivesNodeFailure(topology, state) && !losesData(topology, state),
+  'try-out': (topology, state) => topology.controlPlaneReplicas === 1 && !losesData(topology, state),
+  'throw-away': (topology, state) => topology.controlPlaneReplicas === 1 && losesData(topology, state),
   'ha-embedded': survivesWithStore('embedded-etcd'),
   large: survivesWithStore('embedded-etcd'),
   'own-nodes': (_, { config, view }) => whenSettingIsTrue('privateNodes.enabled')(config, view),
@@ -53,42 +57,48 @@ const promiseChecks: Readonly<Partial<Record<PresetId, PromiseCheck>>> = {
 }
 
 /**
- * The answer for "Your own values" is `own:ha` if they began as the starting point `ha`, and `own:` if they
- * came from a file.
+ * The answer for "Your own values" is `own:ha` if they began as the preset `ha`, and `own:` if they came from
+ * a file. Preset IDs such as `own-nodes` are unrelated.
  */
 const ownValuesPrefix = 'own:'
 
 /**
- * Returns the ID of the starting point while the values keep its promise, and otherwise the answer for the
- * user's own values.
+ * Returns the preset's ID while the values keep its guarantee, and otherwise the answer for "Your own
+ * values".
  */
-export function readStartAnswer(input: ConfigWithView): string {
-  const { chart, start } = input.config
-  const preset = allPresets.find(({ id }) => id === start.presetId)
-  const isPromiseKept =
-    preset && promiseChecks[preset.id]?.(deriveTopology(input.view.effective, chart), input) !== false
-  return isPromiseKept ? preset.id : ownValuesPrefix + (preset?.id ?? '')
+export function readStartAnswer(state: ConfigWithView): string {
+  const preset = allPresets.find(({ id }) => id === state.config.start.presetId)
+  if (!preset) return ownValuesPrefix
+  return isGuaranteeKept(preset.id, state) ? preset.id : ownValuesPrefix + preset.id
 }
 
-/** Returns the ID of the starting point that an answer is, or began as. */
-export const getPresetIdOfAnswer = (answer: string): string | null =>
-  answer.replace(ownValuesPrefix, '') || null
+export function readStartAnswers(state: ConfigWithView): PresetCardAnswers {
+  const selectedAnswer = readStartAnswer(state)
+  const areOwnValuesSelected = selectedAnswer.startsWith(ownValuesPrefix)
+  const ownValuesAnswer = areOwnValuesSelected ? selectedAnswer : findRestorableOwnValuesAnswer(state.config)
+  return { chosen: selectedAnswer, own: ownValuesAnswer }
+}
 
-const findSavedOwnValuesAnswer = (config: Config): string | undefined =>
-  listEarlierAnswers(config, 'preset').find(
-    (saved) => saved.answer.startsWith(ownValuesPrefix) && hasSavedValues(saved),
-  )?.answer
+/** Returns `ha` for both `ha` and `own:ha`, and null for `own:`. */
+export function getPresetIdOfAnswer(answer: string): string | null {
+  const presetId = answer.replace(ownValuesPrefix, '')
+  return presetId === '' ? null : presetId
+}
+
+function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
+  const checkGuarantee = guaranteeChecksByPresetId[presetId]
+  if (!checkGuarantee) return true
+  const topology = deriveTopology(state.view.effective, state.config.chart)
+  return checkGuarantee(topology, state)
+}
 
 /**
- * Returns the selected answer, and the answer of the row "Your own values" (null if that row is not offered).
+ * Finds an earlier answer "Your own values" whose values the wizard has saved, so that the user can return to
+ * them.
  */
-export function readStartAnswers(input: ConfigWithView): {
-  readonly chosen: string
-  readonly own: string | null
-} {
-  const chosen = readStartAnswer(input)
-  return {
-    chosen,
-    own: chosen.startsWith(ownValuesPrefix) ? chosen : (findSavedOwnValuesAnswer(input.config) ?? null),
-  }
+function findRestorableOwnValuesAnswer(config: Config): string | null {
+  const restorableAnswer = listEarlierAnswers(config, 'preset').find(
+    (earlierAnswer) => earlierAnswer.answer.startsWith(ownValuesPrefix) && hasSavedValues(earlierAnswer),
+  )
+  return restorableAnswer?.answer ?? null
 }

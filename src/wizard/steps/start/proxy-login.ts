@@ -1,8 +1,8 @@
 import { getAtPath, sortByVariableReferences, type Json, type JsonArray } from '../../../core/index.ts'
 import { readSecretKeyRef, buildSecretVariable } from '../../form/variable-rows.ts'
 
-// Keeps the user name and password of an HTTP proxy out of the values. They come from a Secret into two
-// environment variables, and the proxy URL refers to those:
+// Keeps the login of an HTTP proxy (its user name and password) out of the values. The login comes from a
+// Secret into two environment variables, to which the proxy URL refers:
 // `http://$(PROXY_USERNAME):$(PROXY_PASSWORD)@proxy:3128`.
 
 /**
@@ -10,20 +10,21 @@ import { readSecretKeyRef, buildSecretVariable } from '../../form/variable-rows.
  * security/corporate-proxy.mdx.
  */
 const defaultSecretKeys = { PROXY_USERNAME: 'username', PROXY_PASSWORD: 'password' }
-const loginReference = '$(PROXY_USERNAME):$(PROXY_PASSWORD)@'
+const loginReferences = '$(PROXY_USERNAME):$(PROXY_PASSWORD)@'
+
+/** Matches `http://user:password@` at the start of a URL. The scheme and the login may both be missing. */
+const schemeAndLoginPattern = /^(?<scheme>\w+:\/\/)?(?:.*@)?/s
 
 export const isLoginVariable = (name: Json | undefined): boolean =>
   typeof name === 'string' && Object.hasOwn(defaultSecretKeys, name)
 
 export const hasLogin = (url: string): boolean => url.includes('@')
 
-/** Puts references to the variables into a URL, in place of any other login. */
+/** Puts references to the login variables into a URL, in place of any other login. */
 export const withLogin = (url: string): string =>
-  // Matches the scheme and the login at the start of the URL. Both may be missing.
-  url.replace(/^(\w+:\/\/)?(?:.*@)?/s, (_, scheme: string | undefined) => (scheme ?? '') + loginReference)
+  url.replace(schemeAndLoginPattern, (_, scheme: string | undefined) => (scheme ?? '') + loginReferences)
 
-/** Removes those references from a URL. */
-export const withoutLogin = (url: string): string => url.replace(loginReference, '')
+export const withoutLogin = (url: string): string => url.replace(loginReferences, '')
 
 const findVariable = (variables: JsonArray, name: string): Json =>
   variables.findLast((variable) => getAtPath(variable, ['name']) === name) ?? null
@@ -33,14 +34,15 @@ export const readLoginSecretName = (variables: JsonArray): string =>
   readSecretKeyRef(findVariable(variables, 'PROXY_PASSWORD'))?.secret ?? ''
 
 /**
- * Makes the login variables read from a Secret, or removes them if its name is empty. Secret keys that the
- * user has chosen stay.
+ * Makes the login variables read from the Secret `secretName`, and keeps the Secret keys that the user has
+ * chosen. An empty `secretName` removes the login variables.
  */
 export function withLoginVariables(variables: JsonArray, secretName: string): JsonArray {
   const otherVariables = variables.filter((variable) => !isLoginVariable(getAtPath(variable, ['name'])))
   if (secretName === '') return otherVariables
-  const loginVariables = Object.entries(defaultSecretKeys).map(([name, key]) =>
-    buildSecretVariable(name, secretName, readSecretKeyRef(findVariable(variables, name))?.key ?? key),
-  )
+  const loginVariables = Object.entries(defaultSecretKeys).map(([variableName, defaultKey]) => {
+    const currentKey = readSecretKeyRef(findVariable(variables, variableName))?.key
+    return buildSecretVariable(variableName, secretName, currentKey ?? defaultKey)
+  })
   return sortByVariableReferences([...otherVariables, ...loginVariables])
 }

@@ -3,53 +3,66 @@ import { listEarlierAnswers, withEarlierAnswers } from '../../actions/aside.ts'
 import { buildStartingValues } from './write.ts'
 import type { Config } from '../../../core/config.ts'
 
-// The purpose of a virtual cluster is development, staging or production, and is stored as `cluster.intent`.
-// Unless the user states it, it is derived from the values. This file keeps a derived purpose from changing
-// as a side effect of an edit.
+// The purpose of a virtual cluster is development, staging or production. Unless the user chooses it, it is
+// derived from the number of replicas. So that an edit does not change it as a side effect, this file pins
+// the old purpose: it stores it as if the user had chosen it, and adds a marker that allows undoing this.
 
-/**
- * An entry in `config.aside` with this ID marks the purpose as pinned by `keepPurpose`, and not chosen by the
- * user.
- */
 const pinMarkerId = 'purpose'
 
-const isPinned = (config: Config): boolean => listEarlierAnswers(config, pinMarkerId).length > 0
-
-/** Removes a pinned purpose, so that it is derived from the values again. */
-function withoutPinnedPurpose(config: Config): Config {
-  if (!isPinned(config)) return config
-  const otherFacts = config.cluster.confirmed?.filter((fact) => fact !== 'purpose')
-  const cluster = {
-    intent: defaultConfig.cluster.intent,
-    confirmed: otherFacts?.length ? otherFacts : undefined,
-  }
-  return apply(withEarlierAnswers(config, pinMarkerId, []), { cluster })
-}
+/**
+ * The marker is stored in the config's list of earlier answers. Such entries normally hold values to restore,
+ * in `plain` and `wanted`, but only the presence of this one matters.
+ */
+const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} })
 
 /**
- * Stops an action from changing the purpose as a side effect. The purpose is derived from the replicas, so it
- * is pinned while the values would suggest another. For example, "Highly available" stays Production after a
- * switch to SQLite.
- * @param isNewStart whether the user has chosen a starting point, which brings its own purpose
+ * Returns `newConfig` with the purpose of `oldConfig`, which is pinned only while the values suggest another.
+ * For example, "Highly available" stays production after a switch to SQLite. A newly chosen starting point
+ * brings its own purpose instead.
  */
-export function keepPurpose(before: Config, after: Config, isNewStart: boolean): Config {
-  const unpinnedConfig = withoutPinnedPurpose(after)
-  const intent =
-    isNewStart && after.start.presetId !== null
-      ? resolvePurpose({ ...unpinnedConfig, overrides: buildStartingValues(after.start, after) })
-      : resolvePurpose(before)
-  if (resolvePurpose(unpinnedConfig) === intent) return unpinnedConfig
-  if (resolvePurpose(after) === intent) return after
-  const pinnedConfig = apply(
-    unpinnedConfig,
-    confirmFacts(unpinnedConfig, ['purpose'], { cluster: { intent } }),
-  )
-  // The marker is an earlier answer without any values to restore.
-  return withEarlierAnswers(pinnedConfig, pinMarkerId, [
-    { choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} },
-  ])
+export function keepPurpose(
+  oldConfig: Config,
+  newConfig: Config,
+  { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
+): Config {
+  const unpinnedConfig = unpinPurpose(newConfig)
+  const usesStartingPointPurpose = hasNewStartingPoint && newConfig.start.presetId !== null
+  const purposeToKeep = usesStartingPointPurpose
+    ? resolvePurpose({ ...unpinnedConfig, overrides: buildStartingValues(newConfig.start, newConfig) })
+    : resolvePurpose(oldConfig)
+
+  const needsPin = resolvePurpose(unpinnedConfig) !== purposeToKeep
+  if (!needsPin) return unpinnedConfig
+  const isAlreadyPinned = resolvePurpose(newConfig) === purposeToKeep
+  return isAlreadyPinned ? newConfig : pinPurpose(unpinnedConfig, purposeToKeep)
 }
 
-/** Removes the pin marker after a patch has set the purpose, so that it counts as the user's choice. */
-export const withStatedPurpose = (config: Config): Config =>
-  isPinned(config) ? withEarlierAnswers(config, pinMarkerId, []) : config
+/** Removes only the marker, so that the stored purpose counts as the user's choice from now on. */
+export function withStatedPurpose(config: Config): Config {
+  return hasPinMarker(config) ? removePinMarker(config) : config
+}
+
+/** A chosen purpose is stored in `cluster.intent`, and listed in `cluster.confirmed`. */
+function pinPurpose(config: Config, purpose: Config['cluster']['intent']): Config {
+  const purposePatch = confirmFacts(config, ['purpose'], { cluster: { intent: purpose } })
+  return withEarlierAnswers(apply(config, purposePatch), pinMarkerId, [buildPinMarker()])
+}
+
+/** Undoes `pinPurpose`, so that the purpose is derived from the values again. */
+function unpinPurpose(config: Config): Config {
+  if (!hasPinMarker(config)) return config
+  const otherConfirmations = config.cluster.confirmed?.filter((id) => id !== 'purpose')
+  const cluster = {
+    intent: defaultConfig.cluster.intent,
+    confirmed: otherConfirmations?.length ? otherConfirmations : undefined,
+  }
+  return apply(removePinMarker(config), { cluster })
+}
+
+function hasPinMarker(config: Config): boolean {
+  return listEarlierAnswers(config, pinMarkerId).length > 0
+}
+
+function removePinMarker(config: Config): Config {
+  return withEarlierAnswers(config, pinMarkerId, [])
+}

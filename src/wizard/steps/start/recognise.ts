@@ -4,77 +4,108 @@ import { allPresets, availablePresetOptions } from './presets.ts'
 import { type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
 import type { Config } from '../../../core/config.ts'
 
-// Finds out from which starting point (a ready-made configuration, or preset) an opened file or link began,
-// so that the wizard can tell the user's edits from generated values.
+// Finds out from which preset (a ready-made configuration, which users know as a starting point) an opened
+// file or link began, so that the wizard can tell the user's edits from generated values. A selection is a
+// preset together with its options.
 
-const maxHeadingLines = 5
+interface PresetDistance {
+  readonly differenceCount: number
+  /** How many settings the preset writes. */
+  readonly settingCount: number
+}
+
+const titleSearchLineCount = 5
 
 /**
- * Counts the settings in which the config differs from a starting point that is given the same store. Needing
- * another store counts as half a difference.
+ * Matches where the preset's name ends in a title such as `# Highly available on Amazon EKS, vCluster 0.36`.
  */
-function measureDistance(
-  config: Config,
-  choice: StartChoice,
-): { readonly differences: number; readonly settingCount: number } {
-  const store = readStoreId(config.overrides)
-  const values = buildStartingValues(choice, config, { store })
-  const hasSameStore = readStoreId(buildStartingValues(choice, config)) === store
-  return {
-    differences: diffValues(values, config.overrides).length + (hasSameStore ? 0 : 0.5),
-    settingCount: diffValues({}, values).length,
-  }
-}
+const presetNameEndPattern = /,| on | in /
 
-/** Finds the starting point and options from which the fewest settings differ. */
-export function findNearestStart(config: Config, presets = allPresets): StartChoice {
-  const pickNearest = (choices: readonly StartChoice[]): StartChoice => {
-    const candidates = choices.map((choice) => ({
-      choice,
-      differences: measureDistance(config, choice).differences,
-    }))
-    return candidates.toSorted((a, b) => a.differences - b.differences)[0]?.choice ?? config.start
-  }
-  let bestChoice = pickNearest(presets.map(({ id }) => ({ presetId: id, presetOptions: [] })))
-  // Add each option that brings the starting point closer.
-  for (const { id } of availablePresetOptions)
-    bestChoice = pickNearest([
-      bestChoice,
-      { ...bestChoice, presetOptions: [...bestChoice.presetOptions, id] },
-    ])
-  return bestChoice
-}
+/** Another backing store than the preset's own counts as half a differing setting. */
+const otherStorePenalty = 0.5
 
 /**
- * Returns the nearest starting point if at least half of its settings match, or if the heading of the file
- * names it.
- */
-function guessStart(config: Config): StartChoice | null {
-  const heading = config.text.split(/\r?\n/, maxHeadingLines).find(isHeading)
-  // `# Highly available on Amazon EKS, vCluster 0.36` has the name "Highly available".
-  const name = heading?.slice('# '.length).split(/,| on | in /)[0]
-  const namedPresets = allPresets.filter(({ title }) => title === name)
-  const choice = findNearestStart(config, namedPresets.length > 0 ? namedPresets : allPresets)
-  const { differences, settingCount } = measureDistance(config, choice)
-  return namedPresets.length > 0 || differences * 2 <= settingCount ? choice : null
-}
-
-/** Reads the IDs in the header of a file: first that of the starting point, then those of its options. */
-const toStartChoice = (ids: readonly string[]): StartChoice => ({
-  presetId: allPresets.find(({ id }) => id === ids[0])?.id ?? null,
-  presetOptions: availablePresetOptions.map(({ id }) => id).filter((id) => ids.includes(id)),
-})
-
-/**
- * Sets the starting point of a link or file, from its header or else by a guess. Values that came without a
- * file also get the text of the starting point, with its comments.
+ * Sets `config.start` to the preset that the header comment of the file records, or else to a guess. Values
+ * that came without a file also get the preset's text, with its comments.
  */
 export function recogniseStart(config: Config): Config {
   const header = readFileHeader(config.text)
-  const choice = header ? toStartChoice(header.origin) : guessStart(config)
-  if (!choice) return config
-  const generatedText = writeStartingPoint(choice, config, { store: readStoreId(config.overrides) }).text
-  // Versions up to 1.1 did not wrap comments. Their files still count as unedited.
-  const text = unwrapComments(generatedText) === unwrapComments(config.text) ? config.text : generatedText
-  return { ...config, text: config.text === '' ? text : config.text, start: { ...choice, text } }
+  const selection = header ? parseSelection(header.origin) : guessSelection(config)
+  if (!selection) return config
+  const presetText = buildPresetText(config, selection)
+  const hasFile = config.text !== ''
+  return { ...config, text: hasFile ? config.text : presetText, start: { ...selection, text: presetText } }
+}
+
+/** Finds the preset and options from which the fewest settings differ. */
+export function findNearestStart(config: Config, presets = allPresets): StartChoice {
+  const selectionsWithoutOptions = presets.map(({ id }) => ({ presetId: id, presetOptions: [] }))
+  let bestSelection = pickNearestSelection(config, selectionsWithoutOptions)
+  // Add each option that brings the preset closer.
+  for (const option of availablePresetOptions) {
+    const selectionWithOption = {
+      ...bestSelection,
+      presetOptions: [...bestSelection.presetOptions, option.id],
+    }
+    bestSelection = pickNearestSelection(config, [bestSelection, selectionWithOption])
+  }
+  return bestSelection
+}
+
+/** Returns the file that the preset generates, against which the user's edits are measured. */
+function buildPresetText(config: Config, selection: StartChoice): string {
+  const backingStore = readStoreId(config.overrides)
+  const generatedText = writeStartingPoint(selection, config, { store: backingStore }).text
+  // The wizard did not wrap comments up to its version 1.1. Such files must still count as unedited.
+  const differsOnlyInWrapping = unwrapComments(generatedText) === unwrapComments(config.text)
+  return differsOnlyInWrapping ? config.text : generatedText
+}
+
+/** Reads the IDs in the header comment, such as `['ha', 'offline']`: first the preset, then its options. */
+function parseSelection(recordedIds: readonly string[]): StartChoice {
+  const [recordedPresetId] = recordedIds
+  return {
+    presetId: allPresets.find(({ id }) => id === recordedPresetId)?.id ?? null,
+    presetOptions: availablePresetOptions.map(({ id }) => id).filter((id) => recordedIds.includes(id)),
+  }
+}
+
+/**
+ * Returns the preset that the title of the file names, or else the nearest one if at least half of its
+ * settings match.
+ */
+function guessSelection(config: Config): StartChoice | null {
+  const titleLine = config.text.split(/\r?\n/, titleSearchLineCount).find(isHeading)
+  const presetName = titleLine?.slice('# '.length).split(presetNameEndPattern)[0]
+  const namedPresets = allPresets.filter(({ title }) => title === presetName)
+  if (namedPresets.length > 0) return findNearestStart(config, namedPresets)
+
+  const selection = findNearestStart(config)
+  const { differenceCount, settingCount } = measureDistance(config, selection)
+  const matchesAtLeastHalf = differenceCount <= settingCount / 2
+  return matchesAtLeastHalf ? selection : null
+}
+
+/** In a tie, the first selection wins. */
+function pickNearestSelection(config: Config, selections: readonly StartChoice[]): StartChoice {
+  const candidates = selections.map((selection) => ({
+    selection,
+    distance: measureDistance(config, selection),
+  }))
+  const [nearestCandidate] = candidates.toSorted(
+    (a, b) => a.distance.differenceCount - b.distance.differenceCount,
+  )
+  return nearestCandidate?.selection ?? config.start
+}
+
+/** Compares the config with a preset that is given the config's backing store. */
+function measureDistance(config: Config, selection: StartChoice): PresetDistance {
+  const configStore = readStoreId(config.overrides)
+  const presetStore = readStoreId(buildStartingValues(selection, config))
+  const storePenalty = presetStore === configStore ? 0 : otherStorePenalty
+  const presetValues = buildStartingValues(selection, config, { store: configStore })
+  return {
+    differenceCount: diffValues(presetValues, config.overrides).length + storePenalty,
+    settingCount: diffValues({}, presetValues).length,
+  }
 }

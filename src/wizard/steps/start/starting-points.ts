@@ -21,11 +21,11 @@ import {
 } from './with-your-own.ts'
 import { dockerLayer, standaloneLayer, dockerWorkersLayer, standaloneHaLayer } from './without-host.ts'
 
-// The Helm values of each starting point: a ready-made configuration such as "Highly available". A layer has
-// a function that returns the values for the user's platform and chart version, and the comments for the
-// generated file.
+// The Helm values of each preset: a ready-made configuration such as "Highly available". They form the bottom
+// layer of the generated values file, over which the user's options are merged. A layer has a function that
+// returns the values for the user's platform and chart version, and the comments for that file.
 
-const tryOut: PresetValuesLayer = {
+const tryOutLayer: PresetValuesLayer = {
   buildValues: ({ storageClass, hasUsableDefaultStorageClass }) =>
     storageClass === null || hasUsableDefaultStorageClass
       ? {}
@@ -34,7 +34,7 @@ const tryOut: PresetValuesLayer = {
   commentsByPlatform: { eks: [fileComments.eksClass] },
 }
 
-const highlyAvailable: PresetValuesLayer = {
+const highlyAvailableLayer: PresetValuesLayer = {
   buildValues: (presetInput) => ({
     controlPlane: {
       statefulSet: {
@@ -51,17 +51,18 @@ const highlyAvailable: PresetValuesLayer = {
   comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
 }
 
-const embeddedComments = [...replicaComments, ...embeddedEtcdComments]
+const replicaAndEtcdComments = [...replicaComments, ...embeddedEtcdComments]
 
-const embeddedEtcd: PresetValuesLayer = {
+const embeddedEtcdLayer: PresetValuesLayer = {
   buildValues: (presetInput) =>
-    buildThreeReplicaValues(presetInput, buildSsdPersistence('10Gi', presetInput), {
-      etcd: { embedded: { enabled: true } },
+    buildThreeReplicaValues(presetInput, {
+      persistence: buildSsdPersistence('10Gi', presetInput),
+      backingStore: { etcd: { embedded: { enabled: true } } },
     }),
-  comments: embeddedComments,
+  comments: replicaAndEtcdComments,
 }
 
-const throwAway: PresetValuesLayer = {
+const throwAwayLayer: PresetValuesLayer = {
   buildValues: () => ({
     controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } },
   }),
@@ -71,10 +72,10 @@ const throwAway: PresetValuesLayer = {
 const largeResources = { cpu: '4', memory: '8Gi' }
 
 /** Raises the size limit of etcd to 8 GiB. Embedded etcd accepts flags since chart 0.26. */
-const buildEtcdQuotaArgs = (chart: string): JsonObject =>
-  isAtLeast(chart, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
+const buildEtcdQuotaArgs = (chartMinor: string): JsonObject =>
+  isAtLeast(chartMinor, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
 
-const large: PresetValuesLayer = {
+const largeLayer: PresetValuesLayer = {
   buildValues: (presetInput) => ({
     controlPlane: {
       backingStore: { etcd: { embedded: { enabled: true, ...buildEtcdQuotaArgs(presetInput.chartMinor) } } },
@@ -98,16 +99,16 @@ const large: PresetValuesLayer = {
     },
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
-  comments: [...embeddedComments, fileComments.garbage, fileComments.requests],
+  comments: [...replicaAndEtcdComments, fileComments.garbage, fileComments.requests],
 }
 
-/** The values of each starting point. */
+/** The layers by preset ID. With an `own-` preset, the user provides the nodes, database, etcd or volume. */
 export const presetLayers: Readonly<Record<PresetId, PresetValuesLayer>> = {
-  'try-out': tryOut,
-  ha: highlyAvailable,
-  'ha-embedded': embeddedEtcd,
-  'throw-away': throwAway,
-  large,
+  'try-out': tryOutLayer,
+  ha: highlyAvailableLayer,
+  'ha-embedded': embeddedEtcdLayer,
+  'throw-away': throwAwayLayer,
+  large: largeLayer,
   'own-nodes': privateNodesLayer,
   'own-database': externalDatabaseLayer,
   'own-etcd': externalEtcdLayer,

@@ -13,8 +13,25 @@ import {
   buildSpreadScheduling,
 } from './preset-values.ts'
 
-// The Helm values of the starting points (ready-made configurations) for which the user provides something:
-// private nodes, a database, an etcd cluster or a volume.
+// The Helm values of the presets (ready-made configurations) for which the user provides something: private
+// nodes, a database, an etcd cluster or a volume. Each is the bottom layer of a generated values file, over
+// which the user's options are merged.
+
+/** The values under `controlPlane.statefulSet.persistence` and `controlPlane.backingStore`. */
+interface StorageValues {
+  /** The volumes of the control plane, including mounted Secrets. */
+  readonly persistence: JsonObject
+  readonly backingStore: JsonObject
+}
+
+interface SecretMount {
+  readonly volumeName: string
+  readonly secretName: string
+  readonly mountPath: string
+}
+
+/** The value of the label `app` on the pods of the control plane. */
+const controlPlaneAppLabel = 'vcluster'
 
 /**
  * Builds a load balancer for private networks: an internal one on the clouds, and elsewhere one that allows
@@ -37,7 +54,7 @@ export const privateNodesLayer: PresetValuesLayer = {
         highAvailability: { replicas: 3 },
         persistence: buildSsdPersistence('20Gi', presetInput),
         resources: { requests: { cpu: '1', memory: '2Gi' }, limits: { cpu: '4', memory: '8Gi' } },
-        scheduling: buildSpreadScheduling('vcluster', presetInput),
+        scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
       },
       coredns: buildDnsReplicas(2, presetInput),
       ...buildControlPlaneBudget(presetInput.chartMinor),
@@ -58,16 +75,18 @@ export const privateNodesLayer: PresetValuesLayer = {
 const certificateFolders = { database: '/etc/db-tls', etcd: '/etc/etcd-client' } as const
 
 /** Mounts a Secret of the host namespace into the control plane. */
-const buildSecretMount = (name: string, secretName: string, mountPath: string) => ({
-  addVolumes: [{ name, secret: { secretName } }],
-  addVolumeMounts: [{ name, mountPath, readOnly: true }],
+const buildSecretMount = ({ volumeName, secretName, mountPath }: SecretMount) => ({
+  addVolumes: [{ name: volumeName, secret: { secretName } }],
+  addVolumeMounts: [{ name: volumeName, mountPath, readOnly: true }],
 })
 
-/** Builds the values for three control-plane replicas, on a store that has no pods of its own. */
+/**
+ * Builds the values for three control-plane replicas, on a backing store that has no pods of its own. There
+ * are thus no etcd pods that would need a disruption budget.
+ */
 export const buildThreeReplicaValues = (
   presetInput: PresetInput,
-  persistence: JsonObject,
-  backingStore: JsonObject,
+  { persistence, backingStore }: StorageValues,
 ): JsonObject => ({
   controlPlane: {
     backingStore,
@@ -75,7 +94,7 @@ export const buildThreeReplicaValues = (
       highAvailability: { replicas: 3 },
       persistence,
       resources: buildProductionResources(presetInput.chartMinor),
-      scheduling: buildSpreadScheduling('vcluster', presetInput),
+      scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
     },
     coredns: buildDnsReplicas(2, presetInput),
     ...buildControlPlaneBudget(presetInput.chartMinor),
@@ -85,24 +104,26 @@ export const buildThreeReplicaValues = (
 
 export const externalDatabaseLayer: PresetValuesLayer = {
   buildValues: (presetInput) =>
-    buildThreeReplicaValues(
-      presetInput,
-      buildSecretMount('db-tls', `${presetInput.releaseName}-db-tls`, certificateFolders.database),
-      {
-        database: {
-          external: {
-            enabled: true,
-            caFile: `${certificateFolders.database}/ca.crt`,
-          },
-        },
+    buildThreeReplicaValues(presetInput, {
+      persistence: buildSecretMount({
+        volumeName: 'db-tls',
+        secretName: `${presetInput.releaseName}-db-tls`,
+        mountPath: certificateFolders.database,
+      }),
+      backingStore: {
+        database: { external: { enabled: true, caFile: `${certificateFolders.database}/ca.crt` } },
       },
-    ),
+    }),
   comments: [...replicaComments, fileComments.ownDatabase, fileComments.databaseSecret],
 }
 
 /** Builds the settings of an external etcd, and the mount of its client certificate. */
 export const buildExternalEtcdParts = ({ releaseName }: PresetInput) => ({
-  persistence: buildSecretMount('etcd-client', `${releaseName}-etcd-client`, certificateFolders.etcd),
+  persistence: buildSecretMount({
+    volumeName: 'etcd-client',
+    secretName: `${releaseName}-etcd-client`,
+    mountPath: certificateFolders.etcd,
+  }),
   backingStore: {
     etcd: {
       external: {
@@ -118,10 +139,7 @@ export const buildExternalEtcdParts = ({ releaseName }: PresetInput) => ({
 })
 
 export const externalEtcdLayer: PresetValuesLayer = {
-  buildValues: (presetInput) => {
-    const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
-    return buildThreeReplicaValues(presetInput, persistence, backingStore)
-  },
+  buildValues: (presetInput) => buildThreeReplicaValues(presetInput, buildExternalEtcdParts(presetInput)),
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
 }
 
@@ -132,6 +150,7 @@ export const existingVolumeLayer: PresetValuesLayer = {
         resources: { requests: { memory: controlPlaneMemory } },
         persistence: {
           volumeClaim: { enabled: false },
+          // The user must still enter the name of the claim.
           dataVolume: [{ name: 'data', persistentVolumeClaim: {} }],
         },
       },

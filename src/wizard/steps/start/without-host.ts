@@ -1,43 +1,43 @@
 import { fileComments, type JsonObject } from '../../../core/index.ts'
 import type { PresetValuesLayer } from './preset-values.ts'
 
-// The Helm values of the starting points (ready-made configurations) that need no host cluster: Standalone
-// and Docker. A layer has the values, the comments for the generated file, and in `asks` the settings that
-// the user must fill in.
+// The Helm values of the presets (ready-made configurations) that need no host cluster: Standalone and
+// Docker. Each is the bottom layer of a generated values file, and has the values and the comments for that
+// file.
 
-const standalone = { standalone: { enabled: true } }
+const standaloneValues = { standalone: { enabled: true } }
 
 export const standaloneLayer: PresetValuesLayer = {
-  buildValues: () => ({ controlPlane: standalone }),
+  buildValues: () => ({ controlPlane: standaloneValues }),
   comments: [],
 }
 
 export const standaloneHaLayer: PresetValuesLayer = {
   buildValues: () => ({
-    controlPlane: { ...standalone, backingStore: { etcd: { embedded: { enabled: true } } } },
+    controlPlane: { ...standaloneValues, backingStore: { etcd: { embedded: { enabled: true } } } },
   }),
   comments: [],
   pathsToFillIn: [['controlPlane', 'endpoint']],
 }
 
 /**
- * Adds a Docker volume for the folder of local volumes, which is in none of the volumes that the CLI creates.
+ * Mounts a Docker volume on the folder that holds the data of PersistentVolumes. The vCluster CLI creates no
+ * Docker volume for that folder.
  */
-const buildDataVolume = (name: string): JsonObject => ({
-  volumes: [`${name}-data:/opt/local-path-provisioner`],
+const buildDockerVolume = (namePrefix: string): JsonObject => ({
+  volumes: [`${namePrefix}-data:/opt/local-path-provisioner`],
 })
 
-const buildDockerLayer = (workers: readonly string[]): PresetValuesLayer => ({
-  buildValues: ({ releaseName }) => ({
-    experimental: {
-      docker: {
-        ...buildDataVolume(releaseName),
-        ...(workers.length > 0 && {
-          nodes: workers.map((worker) => ({ name: worker, ...buildDataVolume(`${releaseName}-${worker}`) })),
-        }),
-      },
-    },
-  }),
+const buildDockerLayer = (workerNames: readonly string[]): PresetValuesLayer => ({
+  buildValues: ({ releaseName }) => {
+    const controlPlaneVolume = buildDockerVolume(releaseName)
+    const nodes = workerNames.map((worker) => ({
+      name: worker,
+      ...buildDockerVolume(`${releaseName}-${worker}`),
+    }))
+    const docker = nodes.length > 0 ? { ...controlPlaneVolume, nodes } : controlPlaneVolume
+    return { experimental: { docker } }
+  },
   comments: [fileComments.dockerVolume],
 })
 

@@ -1,0 +1,228 @@
+import {
+  isSameJson,
+  hasNodesOnDemand,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  getPoolLabel,
+} from '../../../core/index.ts'
+import { workloadPaths } from '../../form/components.ts'
+import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import type { ConfigWithView } from '../../form/step.ts'
+import { runsDnsPods } from '../high-availability/step.ts'
+import { withEtcdAntiAffinity } from './anti-affinity.ts'
+import { findNodePool, type NodePool, poolTaintLens, withNodePool } from './node-pool.ts'
+import {
+  avoidsSpot,
+  withoutNodeRestrictions,
+  customSpotLabelLens,
+  restrictsNodes,
+  withSpotNodesExcluded,
+} from './spot-nodes.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
+
+// Reads and writes the answer to the form's question on which nodes the control plane, etcd and CoreDNS run.
+// The answer is not stored as such: it is expressed in the node selector, tolerations and affinity of each
+// component.
+
+/** Any node, any node that is not a spot node, or the nodes of one node pool. */
+export type NodesAnswer = 'any' | 'no-spot' | 'pool'
+
+interface ComponentAnswer {
+  readonly schedulingPath: string
+  readonly answer: NodesAnswer
+  /** Supplies the platform, the release name, and the control plane's pool, taint and spot label to copy. */
+  readonly sourceConfig: Config
+}
+
+/** The dotted path under which each component has its `nodeSelector`, `tolerations` and `affinity`. */
+export const schedulingPathByComponent = {
+  controlPlane: `${workloadPaths.controlPlane}.scheduling`,
+  etcd: `${workloadPaths.etcd}.scheduling`,
+  coredns: workloadPaths.coredns,
+}
+
+/** The platforms with an "auto mode", in which the cloud manages the nodes and gives them other labels. */
+export const autoModeTitleByPlatform: Readonly<Partial<Record<Platform, string>>> = {
+  eks: 'Auto Mode',
+  gke: 'Autopilot',
+}
+
+/** Returns the current answer, or null if the components differ or have a custom node affinity. */
+export function readNodesAnswer(state: ConfigWithView): NodesAnswer | null {
+  const { overrides } = state.config
+  const answer = readComponentNodesAnswer(overrides, schedulingPathByComponent.controlPlane)
+  const poolJson = JSON.stringify(findComponentPool(overrides, schedulingPathByComponent.controlPlane))
+  const matchesControlPlane = (schedulingPath: string): boolean =>
+    readComponentNodesAnswer(overrides, schedulingPath) === answer &&
+    JSON.stringify(findComponentPool(overrides, schedulingPath)) === poolJson
+  return listSchedulingPaths(state).every(matchesControlPlane) ? answer : null
+}
+
+/** Returns the answer for one component, or null if it has a custom node affinity. */
+export function readComponentNodesAnswer(values: JsonObject, schedulingPath: string): NodesAnswer | null {
+  if (findComponentPool(values, schedulingPath)) return 'pool'
+  const affinity = getDottedValue(values, `${schedulingPath}.affinity`)
+  if (avoidsSpot(affinity)) return 'no-spot'
+  return restrictsNodes(affinity) ? null : 'any'
+}
+
+/** Returns the overrides with `answer` written for all components to which it applies. */
+export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): JsonObject {
+  const { config, view } = state
+  // The answer can decide whether it applies to CoreDNS, so it is first tried out on the control plane.
+  const trialOverrides = writeComponentNodesAnswer(config.overrides, {
+    schedulingPath: schedulingPathByComponent.controlPlane,
+    answer,
+    sourceConfig: config,
+  })
+  const newPaths = listSchedulingPaths({ config: { ...config, overrides: trialOverrides }, view })
+  const oldPaths = listSchedulingPaths(state)
+
+  let values = config.overrides
+  for (const schedulingPath of new Set([...oldPaths, ...newPaths])) {
+    const componentAnswer = newPaths.includes(schedulingPath) ? answer : 'any'
+    values = writeComponentNodesAnswer(values, {
+      schedulingPath,
+      answer: componentAnswer,
+      sourceConfig: config,
+    })
+  }
+  return values
+}
+
+/** Returns `values` with the node selector, tolerations and affinity of one component set for an answer. */
+export function writeComponentNodesAnswer(values: JsonObject, componentAnswer: ComponentAnswer): JsonObject {
+  const { schedulingPath, answer, sourceConfig } = componentAnswer
+  const valuesWithPool =
+    answer === 'pool'
+      ? selectPool(values, schedulingPath, sourceConfig)
+      : deselectPool(values, schedulingPath)
+  return updateDottedValue(valuesWithPool, `${schedulingPath}.affinity`, (oldAffinity) =>
+    buildAffinity(oldAffinity, componentAnswer),
+  )
+}
+
+/** Lists the scheduling paths of the components to which the answer applies. */
+export function listSchedulingPaths({ config, view }: ConfigWithView): readonly string[] {
+  const schedulingPaths = [schedulingPathByComponent.controlPlane]
+  if (hasEtcdPods(config, view)) schedulingPaths.push(schedulingPathByComponent.etcd)
+  // CoreDNS has no affinity or tolerations before chart 0.21.
+  const canPlaceDnsPods = runsDnsPods(config, view) && isAtLeast(config.chart, '0.21')
+  const appliesToCoreDns = canPlaceDnsPods && !hasTenantNodePool(config) && !selectsGkeComputeClass(config)
+  if (appliesToCoreDns) schedulingPaths.push(schedulingPathByComponent.coredns)
+  return schedulingPaths
+}
+
+/**
+ * Checks whether tenants are limited to a node pool. The syncer then puts CoreDNS there too, so selecting a
+ * second pool would leave CoreDNS no node.
+ */
+export function hasTenantNodePool({ overrides }: Config): boolean {
+  return findNodePool(getDottedValue(overrides, 'sync.fromHost.nodes.selector.labels')) !== undefined
+}
+
+/**
+ * Checks whether the pool is a compute class, which is how a pool is selected on GKE Autopilot. CoreDNS stays
+ * outside, because GKE may reject a class beside the `kubernetes.io/os` selector that vCluster gives CoreDNS.
+ */
+export function selectsGkeComputeClass({ overrides }: Config): boolean {
+  const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
+  return findComponentPool(overrides, schedulingPathByComponent.controlPlane)?.labelKey === computeClassLabel
+}
+
+/**
+ * Checks whether the node labels in the values are those of EKS Auto Mode or GKE Autopilot. Without labels,
+ * the host facts decide.
+ */
+export function usesAutoModeNodes({ overrides, host, cluster: { platform } }: Config): boolean {
+  if (platform === null || !autoModeTitleByPlatform[platform]) return false
+  const pool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
+  if (pool) return pool.labelKey === getPoolLabel(platform, { isAutoMode: true })
+  const affinity = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.affinity`)
+  if (!avoidsSpot(affinity)) return hasNodesOnDemand(host)
+  const autoModeAffinity = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })
+  return isSameJson(affinity, autoModeAffinity)
+}
+
+/** Replaces the value at a dotted path. Returns the same `values` object if the value does not change. */
+export function updateDottedValue(
+  values: JsonObject,
+  path: string,
+  computeValue: (oldValue: Json | undefined) => Json | undefined,
+): JsonObject {
+  const oldValue = getDottedValue(values, path)
+  const newValue = computeValue(oldValue)
+  return isSameJson(newValue, oldValue) ? values : withDottedValue(values, path, newValue)
+}
+
+function findComponentPool(values: JsonObject, schedulingPath: string): NodePool | undefined {
+  return findNodePool(getDottedValue(values, `${schedulingPath}.nodeSelector`))
+}
+
+/** Gives a component the control plane's pool and its toleration, or else a new pool that has no name yet. */
+function selectPool(values: JsonObject, schedulingPath: string, sourceConfig: Config): JsonObject {
+  const { overrides, cluster } = sourceConfig
+  const controlPlanePool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
+  if (!controlPlanePool) {
+    const labelKey = getPoolLabel(cluster.platform, { isAutoMode: usesAutoModeNodes(sourceConfig) })
+    return writePool(values, schedulingPath, { labelKey, name: '' })
+  }
+  const valuesWithPool = writePool(values, schedulingPath, controlPlanePool)
+  const tolerations = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.tolerations`)
+  const taint = poolTaintLens.read(tolerations)
+  return taint === undefined ? valuesWithPool : writeToleratedTaint(valuesWithPool, schedulingPath, taint)
+}
+
+/** Removes a component's pool together with the toleration for the pool's taint. */
+function deselectPool(values: JsonObject, schedulingPath: string): JsonObject {
+  const hadPool = findComponentPool(values, schedulingPath) !== undefined
+  const valuesWithoutPool = writePool(values, schedulingPath, undefined)
+  return hadPool ? writeToleratedTaint(valuesWithoutPool, schedulingPath, undefined) : valuesWithoutPool
+}
+
+function writePool(values: JsonObject, schedulingPath: string, pool: NodePool | undefined): JsonObject {
+  return updateDottedValue(values, `${schedulingPath}.nodeSelector`, (selector) =>
+    withNodePool(selector, pool),
+  )
+}
+
+function writeToleratedTaint(
+  values: JsonObject,
+  schedulingPath: string,
+  taint: Json | undefined,
+): JsonObject {
+  return updateDottedValue(values, `${schedulingPath}.tolerations`, (tolerations) => {
+    const isUnchanged = poolTaintLens.read(tolerations) === taint
+    return isUnchanged ? tolerations : poolTaintLens.write(tolerations, taint)
+  })
+}
+
+function buildAffinity(
+  oldAffinity: Json | undefined,
+  { schedulingPath, answer, sourceConfig }: ComponentAnswer,
+): Json | undefined {
+  let affinity = withoutNodeRestrictions(oldAffinity)
+  if (answer === 'no-spot') affinity = excludeSpotNodes(affinity, sourceConfig)
+  // Any affinity for etcd replaces the chart's default anti-affinity, which must then be spelled out.
+  const changesEtcdAffinity =
+    schedulingPath === schedulingPathByComponent.etcd && !isSameJson(oldAffinity, affinity)
+  return changesEtcdAffinity ? withEtcdAntiAffinity(affinity, sourceConfig.release.name) : affinity
+}
+
+/**
+ * Excludes the platform's spot nodes, and copies the custom spot label of the control plane if it has one.
+ */
+function excludeSpotNodes(affinity: Json | undefined, sourceConfig: Config): Json | undefined {
+  const { overrides, cluster } = sourceConfig
+  const controlPlanePath = schedulingPathByComponent.controlPlane
+  const controlPlaneAvoidsSpot = readComponentNodesAnswer(overrides, controlPlanePath) === 'no-spot'
+  const affinityToCopy = controlPlaneAvoidsSpot
+    ? getDottedValue(overrides, `${controlPlanePath}.affinity`)
+    : undefined
+  const newAffinity = withSpotNodesExcluded(affinity, cluster.platform, {
+    isAutoMode: usesAutoModeNodes(sourceConfig),
+  })
+  return customSpotLabelLens.write(newAffinity, customSpotLabelLens.read(affinityToCopy))
+}
