@@ -68,7 +68,7 @@ export const areas: Readonly<Record<string, Area>> = {
   redaction: {
     sources: modules(
       'core/cluster/secrets',
-      'redact by-place in-text read-structure walk names patterns addresses logins parameters arguments quoted spans',
+      'redact by-place in-text in-comments in-diffs read-structure walk names patterns addresses data-sources logins parameters arguments quoted spans',
     ),
     tests: [
       ...within('core/cluster/secrets', 'names parts in-text *'),

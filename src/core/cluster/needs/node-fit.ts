@@ -8,7 +8,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { LabelRequirement } from './check.ts'
 import { findContradictedLabel, readNodeLabel, meetsLabels } from './node-labels.ts'
-import { listNodeRequirements } from './nodes.ts'
+import { listNodeRequirements } from './label-requirements.ts'
 
 // Works out which real nodes of the host cluster can run a workload's pods, given their selectors,
 // tolerations and requests.

@@ -12,63 +12,88 @@ import type { HostCheck } from './check.ts'
 
 const clusterRoleEnabledPath = splitDottedPath('rbac.clusterRole.enabled')
 
-/**
- * Whether the control plane needs a ClusterRole that the values disable. Only the chart knows for which
- * settings it creates one.
- * @param render returns the objects for other overrides
- */
-export const lacksClusterRole = (
-  { effective, overrides }: { readonly effective: JsonObject; readonly overrides: JsonObject },
-  render: (overrides: JsonObject) => readonly JsonObject[],
-): boolean =>
-  read.switchAsString(effective, clusterRoleEnabledPath) === 'false' &&
-  render(unsetAtPath(overrides, clusterRoleEnabledPath)).some(({ kind }) => kind === 'ClusterRole')
+/** A RoleBinding or ClusterRoleBinding may have any name, which a check expresses with an empty one. */
+const anyName = ''
 
 interface RenderedRbac {
   readonly manifests: readonly Manifest[]
   readonly effective: JsonObject
+  /** The result of `needsDisabledClusterRole`. */
   readonly lacksClusterRole?: boolean
 }
 
 /**
- * The bindings that the user must create, because the values disable those of the chart. The commands list
- * the service accounts of all bindings. `kubectl auth can-i` would mislead before an upgrade, because it
- * still sees the bindings that the upgrade deletes.
+ * Lists a check for each binding that the user must create, because the values disable the chart's binding.
+ * The commands list the service accounts of all bindings. `kubectl auth can-i` would mislead before an
+ * upgrade, because it still sees the bindings that the upgrade deletes.
  */
 export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Release): readonly HostCheck[] {
   const { manifests, effective } = rendered
-  const account = read.scalarAsString(findControlPlaneWorkload(manifests)?.podSpec, ['serviceAccountName'])
-  if (account === '') return []
-  // The user may create the binding among their own manifests in the values.
-  const hasUserBinding = (kind: string): boolean =>
-    manifests.some(
-      ({ source, object }) =>
-        source === 'templates/manifests.yaml' &&
-        object?.['kind'] === kind &&
-        read
-          .objectList(object, ['subjects'])
-          .some((subject) => read.scalarAsString(subject, ['name']) === account),
-    )
-  const hasRole = read.switchAsString(effective, ['rbac', 'role', 'enabled']) !== 'false'
+  const serviceAccount = read.scalarAsString(findControlPlaneWorkload(manifests)?.podSpec, [
+    'serviceAccountName',
+  ])
+  if (serviceAccount === '') return []
   const checks: HostCheck[] = []
-  if (!hasRole && !hasUserBinding('RoleBinding'))
-    checks.push({
-      id: `rolebinding/${account}`,
-      requiredObject: { kind: 'RoleBinding', namespace, name: '', subject: account },
-      title: t`A RoleBinding of your own gives the service account ${account} its permissions in ${namespace}`,
-      command: formatCommandText(
-        'kubectl get',
-        'rolebindings',
-        ['--output', 'wide'],
-        ['--namespace', namespace],
-      ),
-    })
-  if (rendered.lacksClusterRole === true && !hasUserBinding('ClusterRoleBinding'))
-    checks.push({
-      id: `clusterrolebinding/${account}`,
-      requiredObject: { kind: 'ClusterRoleBinding', namespace: null, name: '', subject: account },
-      title: t`A ClusterRoleBinding of your own gives the service account ${account} its permissions`,
-      command: formatCommandText('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
-    })
+  const isRoleDisabled = read.switchAsString(effective, ['rbac', 'role', 'enabled']) === 'false'
+  if (isRoleDisabled && !hasUserBinding(manifests, 'RoleBinding', serviceAccount)) {
+    checks.push(buildRoleBindingCheck(serviceAccount, namespace))
+  }
+  if (
+    rendered.lacksClusterRole === true &&
+    !hasUserBinding(manifests, 'ClusterRoleBinding', serviceAccount)
+  ) {
+    checks.push(buildClusterRoleBindingCheck(serviceAccount))
+  }
   return checks
+}
+
+/**
+ * Whether the control plane needs a ClusterRole that the values disable. Only the chart knows for which
+ * settings it creates one, so the chart is rendered again without the override that disables it.
+ */
+export function lacksClusterRole(
+  { effective, overrides }: { readonly effective: JsonObject; readonly overrides: JsonObject },
+  renderObjects: (overrides: JsonObject) => readonly JsonObject[],
+): boolean {
+  const isDisabled = read.switchAsString(effective, clusterRoleEnabledPath) === 'false'
+  if (!isDisabled) return false
+  const objectsByDefault = renderObjects(unsetAtPath(overrides, clusterRoleEnabledPath))
+  return objectsByDefault.some(({ kind }) => kind === 'ClusterRole')
+}
+
+/** Whether the user's own manifests in the values contain a binding for the service account. */
+function hasUserBinding(
+  manifests: readonly Manifest[],
+  bindingKind: string,
+  serviceAccount: string,
+): boolean {
+  return manifests.some(({ source, object }) => {
+    const isUserManifest = source === 'templates/manifests.yaml'
+    if (!isUserManifest || object?.['kind'] !== bindingKind) return false
+    const subjects = read.objectList(object, ['subjects'])
+    return subjects.some((subject) => read.scalarAsString(subject, ['name']) === serviceAccount)
+  })
+}
+
+function buildRoleBindingCheck(serviceAccount: string, namespace: string): HostCheck {
+  return {
+    id: `rolebinding/${serviceAccount}`,
+    requiredObject: { kind: 'RoleBinding', namespace, name: anyName, subject: serviceAccount },
+    title: t`A RoleBinding of your own gives the service account ${serviceAccount} its permissions in ${namespace}`,
+    command: formatCommandText(
+      'kubectl get',
+      'rolebindings',
+      ['--output', 'wide'],
+      ['--namespace', namespace],
+    ),
+  }
+}
+
+function buildClusterRoleBindingCheck(serviceAccount: string): HostCheck {
+  return {
+    id: `clusterrolebinding/${serviceAccount}`,
+    requiredObject: { kind: 'ClusterRoleBinding', namespace: null, name: anyName, subject: serviceAccount },
+    title: t`A ClusterRoleBinding of your own gives the service account ${serviceAccount} its permissions`,
+    command: formatCommandText('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
+  }
 }

@@ -23,19 +23,15 @@ export const listLoadBalancerChecks: ListFromValues<HostCheck> = (values, { clus
 }
 
 /**
- * With Workload Identity, pods must be able to reach the metadata address. Only the GKE metadata server then
- * keeps the node's own credentials from them, so every node pool needs it.
+ * On GKE, checks that all node pools have Workload Identity if pods may use a cloud identity. Such pods must
+ * be able to reach the metadata address. On a node without the GKE metadata server, they could read the
+ * credentials of the node there.
  */
-const buildMetadataServerCheck = (): HostCheck =>
-  buildKubectlGetCheck('gke-metadata-server', t`Workload Identity is enabled on every node pool`, 'nodes', [
-    '--label-columns',
-    'iam.gke.io/gke-metadata-server-enabled',
-  ])
-
-/** On GKE, checks for Workload Identity if pods may use a cloud identity. */
-export const listCloudIdentityChecks: ListFromValues<HostCheck> = (values, { cluster }) =>
-  cluster.platform === 'gke' &&
-  !read.isTrue(values, splitDottedPath('privateNodes.enabled')) &&
-  mayUseCloudIdentity(values)
-    ? [buildMetadataServerCheck()]
-    : []
+export const listCloudIdentityChecks: ListFromValues<HostCheck> = (values, { cluster }) => {
+  if (cluster.platform !== 'gke') return []
+  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+  if (hasPrivateNodes || !mayUseCloudIdentity(values)) return []
+  const title = t`Workload Identity is enabled on every node pool`
+  const labelColumnOption = ['--label-columns', 'iam.gke.io/gke-metadata-server-enabled'] as const
+  return [buildKubectlGetCheck('gke-metadata-server', title, 'nodes', labelColumnOption)]
+}

@@ -5,97 +5,111 @@ import { read } from '../../text/values/tree.ts'
 // host cluster may enforce.
 
 /**
- * What the levels allow. Source: kubernetes.io/docs/concepts/security/pod-security-standards.
+ * The capabilities and volume types that the levels allow. Source:
+ * kubernetes.io/docs/concepts/security/pod-security-standards.
  * @checked 2026-12-23
  */
-const baselineCapabilities: readonly string[] =
+const capabilitiesAllowedInBaseline: readonly string[] =
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
     ' ',
   )
-const restrictedVolumes: readonly string[] =
+const volumeTypesAllowedInRestricted: readonly string[] =
   'configMap csi downwardAPI emptyDir ephemeral persistentVolumeClaim projected secret'.split(' ')
 
+/** Matches the faults that name a field of a security context, such as `runAsNonRoot` or `runAsUser: 0`. */
+const securityContextFaultPattern = /^(?:runAs|allowPrivilegeEscalation|seccompProfile|capabilities)/
+
 /**
- * Lists the fields for which a namespace with this Pod Security level rejects a pod; none if it accepts the
- * pod.
- * @param fillsMissingFields whether the platform sets missing fields first, as OpenShift does
+ * Lists the faults for which a namespace with this Pod Security level rejects a pod. A fault is shown to the
+ * user, and names a field (`hostPort`), a capability (`SYS_ADMIN`) or a volume type (`nfs`).
+ * @param doesPlatformFillFields whether the platform sets missing fields first, as OpenShift does
  */
 export function findPodSecurityFaults(
   level: string,
   pod: JsonObject,
-  fillsMissingFields = false,
+  doesPlatformFillFields = false,
 ): readonly string[] {
   if (level !== 'baseline' && level !== 'restricted') return []
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap((key) =>
     read.objectList(pod, [key]),
   )
+  const baselineFaults = findBaselineFaults(pod, containers)
+  if (level === 'baseline') return [...new Set(baselineFaults)]
   const faults = [
-    ...findBaselineFaults(pod, containers),
-    ...(level === 'restricted' ? findRestrictedFaults(pod, containers, fillsMissingFields) : []),
+    ...baselineFaults,
+    ...findRestrictedContextFaults(pod, containers, doesPlatformFillFields),
+    ...listAddedCapabilities(containers).filter((name) => name !== 'NET_BIND_SERVICE'),
+    ...listVolumeTypes(pod).filter((type) => !volumeTypesAllowedInRestricted.includes(type)),
   ]
   return [...new Set(faults)]
 }
 
 /**
- * Checks whether the usual security contexts for "restricted" fix a fault. They remove nothing that the pod
- * asks for.
+ * Whether setting the security contexts as "restricted" demands is enough to fix a fault. For any other
+ * fault, the pod would have to give up something, such as a volume or a host port.
  */
-export const isFixedBySecurityContexts = (fault: string): boolean =>
-  /^(?:runAs|allowPrivilegeEscalation|seccompProfile|capabilities)/.test(fault)
-
-function findBaselineFaults(pod: JsonObject, containers: readonly JsonObject[]): readonly string[] {
-  const ports = containers.flatMap((container) => read.objectList(container, ['ports']))
-  return [
-    ...['hostNetwork', 'hostPID', 'hostIPC'].filter((key) => pod[key] === true),
-    ...(read.objectList(pod, ['volumes']).some((volume) => volume['hostPath'] !== undefined)
-      ? ['hostPath']
-      : []),
-    ...(ports.some((port) => (read.number(port, ['hostPort']) ?? 0) > 0) ? ['hostPort'] : []),
-    ...(containers.some((container) => read.isTrue(container, ['securityContext', 'privileged']))
-      ? ['privileged']
-      : []),
-    ...listAddedCapabilities(containers).filter((name) => !baselineCapabilities.includes(name)),
-  ]
+export function isFixedBySecurityContexts(fault: string): boolean {
+  return securityContextFaultPattern.test(fault)
 }
 
-const listAddedCapabilities = (containers: readonly JsonObject[]): readonly string[] =>
-  containers.flatMap((container) =>
-    read.list(container, ['securityContext', 'capabilities', 'add']).map(String),
+function findBaselineFaults(pod: JsonObject, containers: readonly JsonObject[]): readonly string[] {
+  const faults = ['hostNetwork', 'hostPID', 'hostIPC'].filter((key) => pod[key] === true)
+  const volumes = read.objectList(pod, ['volumes'])
+  if (volumes.some((volume) => volume['hostPath'] !== undefined)) faults.push('hostPath')
+  const ports = containers.flatMap((container) => read.objectList(container, ['ports']))
+  if (ports.some((port) => (read.number(port, ['hostPort']) ?? 0) > 0)) faults.push('hostPort')
+  const isPrivileged = containers.some((container) =>
+    read.isTrue(container, ['securityContext', 'privileged']),
   )
+  if (isPrivileged) faults.push('privileged')
+  const forbiddenCapabilities = listAddedCapabilities(containers).filter(
+    (name) => !capabilitiesAllowedInBaseline.includes(name),
+  )
+  return [...faults, ...forbiddenCapabilities]
+}
 
-function findRestrictedFaults(
+/** Lists the fields of the security contexts that violate the level "restricted" in any container. */
+function findRestrictedContextFaults(
   pod: JsonObject,
   containers: readonly JsonObject[],
-  fillsMissingFields: boolean,
+  doesPlatformFillFields: boolean,
 ): readonly string[] {
+  const podContext = read.object(pod, ['securityContext'])
   const contexts = containers.map((container) => read.object(container, ['securityContext']))
-  /** The value that counts: that of the container, else that of the pod. */
-  const readEffective = (key: string) =>
-    contexts.map((context) => context[key] ?? read.object(pod, ['securityContext'])[key])
-  /** Whether any container has a wrong value. A missing one is fine if the platform fills it in. */
-  const isWrong = (fieldValues: readonly unknown[], isRight: (value: unknown) => boolean): boolean =>
-    fieldValues.some((value) => !(value === undefined && fillsMissingFields) && !isRight(value))
-  // In both lists, a missing field stays undefined, so that `isWrong` can recognise it.
-  const profiles = readEffective('seccompProfile').map((profile) => profile && read.string(profile, ['type']))
-  const drops = contexts.map(
+  const readWithPodFallback = (key: string) => contexts.map((context) => context[key] ?? podContext[key])
+  const isFilledByPlatform = (value: unknown): boolean => value === undefined && doesPlatformFillFields
+  const areAllAccepted = (fieldValues: readonly unknown[], isAllowed: (value: unknown) => boolean): boolean =>
+    fieldValues.every((value) => isFilledByPlatform(value) || isAllowed(value))
+
+  // Each list has one item for each container, which is undefined if the container lacks the field.
+  const escalationSwitches = contexts.map((context) => context['allowPrivilegeEscalation'])
+  const seccompTypes = readWithPodFallback('seccompProfile').map(
+    (profile) => profile && read.string(profile, ['type']),
+  )
+  const droppedCapabilities = contexts.map(
     (context) => context['capabilities'] && read.list(context, ['capabilities', 'drop']),
   )
-  const forbiddenVolumeTypes = read
-    .objectList(pod, ['volumes'])
-    .flatMap((volume) =>
-      Object.keys(volume).filter((key) => key !== 'name' && !restrictedVolumes.includes(key)),
-    )
-  const escalations = contexts.map((context) => context['allowPrivilegeEscalation'])
+
   const faults: string[] = []
-  if (readEffective('runAsUser').includes(0)) faults.push('runAsUser: 0')
-  if (isWrong(readEffective('runAsNonRoot'), (value) => value === true)) faults.push('runAsNonRoot')
-  if (isWrong(escalations, (value) => value === false)) faults.push('allowPrivilegeEscalation')
-  if (isWrong(profiles, (value) => value === 'RuntimeDefault' || value === 'Localhost'))
+  if (readWithPodFallback('runAsUser').includes(0)) faults.push('runAsUser: 0')
+  if (!areAllAccepted(readWithPodFallback('runAsNonRoot'), (value) => value === true))
+    faults.push('runAsNonRoot')
+  if (!areAllAccepted(escalationSwitches, (value) => value === false)) faults.push('allowPrivilegeEscalation')
+  if (!areAllAccepted(seccompTypes, (type) => type === 'RuntimeDefault' || type === 'Localhost'))
     faults.push('seccompProfile')
-  if (isWrong(drops, (value) => Array.isArray(value) && value.includes('ALL'))) faults.push('capabilities')
-  return [
-    ...faults,
-    ...listAddedCapabilities(containers).filter((name) => name !== 'NET_BIND_SERVICE'),
-    ...forbiddenVolumeTypes,
-  ]
+  if (!areAllAccepted(droppedCapabilities, (names) => Array.isArray(names) && names.includes('ALL')))
+    faults.push('capabilities')
+  return faults
+}
+
+function listAddedCapabilities(containers: readonly JsonObject[]): readonly string[] {
+  return containers.flatMap((container) =>
+    read.list(container, ['securityContext', 'capabilities', 'add']).map(String),
+  )
+}
+
+/** The type of a volume is its key next to `name`: `nfs` in `{ name: data, nfs: … }`. */
+function listVolumeTypes(pod: JsonObject): readonly string[] {
+  const volumeKeys = read.objectList(pod, ['volumes']).flatMap((volume) => Object.keys(volume))
+  return volumeKeys.filter((key) => key !== 'name')
 }

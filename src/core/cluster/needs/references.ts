@@ -1,6 +1,6 @@
 import { listAllContainers, type Workload } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import {
@@ -14,143 +14,158 @@ import {
 // Builds a check for each object that a pod refers to, and that must therefore exist in the host cluster:
 // Secrets, ConfigMaps, volume claims, classes and service accounts.
 
-/** The input for the checks of the objects that pods refer to. */
 export interface ReferenceInput {
   readonly release: Release
   /** The private registry of the images, if there is one. */
   readonly registry: string | undefined
 }
 
-/**
- * Where a volume or environment variable can refer to an object: its kind, the path of the reference, and the
- * field with its name.
- */
-const referenceFields: readonly { kind: string; source: Path; name: string }[] = [
-  { kind: 'Secret', source: ['secret'], name: 'secretName' },
+interface ReferencedObject {
+  readonly kind: string
+  readonly name: string
+  /** The keys that the pod reads from a Secret or ConfigMap. */
+  readonly keys: readonly string[]
+}
+
+/** Where a volume or environment variable can refer to an object. */
+const referenceFields: readonly { kind: string; referencePath: Path; nameField: string }[] = [
+  { kind: 'Secret', referencePath: ['secret'], nameField: 'secretName' },
   // In a projected volume, a Secret has another field for its name.
-  { kind: 'Secret', source: ['secret'], name: 'name' },
-  { kind: 'ConfigMap', source: ['configMap'], name: 'name' },
-  { kind: 'PersistentVolumeClaim', source: ['persistentVolumeClaim'], name: 'claimName' },
-  { kind: 'Secret', source: ['valueFrom', 'secretKeyRef'], name: 'name' },
-  { kind: 'ConfigMap', source: ['valueFrom', 'configMapKeyRef'], name: 'name' },
-  { kind: 'Secret', source: ['secretRef'], name: 'name' },
-  { kind: 'ConfigMap', source: ['configMapRef'], name: 'name' },
-  { kind: 'Secret', source: ['csi', 'nodePublishSecretRef'], name: 'name' },
+  { kind: 'Secret', referencePath: ['secret'], nameField: 'name' },
+  { kind: 'ConfigMap', referencePath: ['configMap'], nameField: 'name' },
+  { kind: 'PersistentVolumeClaim', referencePath: ['persistentVolumeClaim'], nameField: 'claimName' },
+  { kind: 'Secret', referencePath: ['valueFrom', 'secretKeyRef'], nameField: 'name' },
+  { kind: 'ConfigMap', referencePath: ['valueFrom', 'configMapKeyRef'], nameField: 'name' },
+  { kind: 'Secret', referencePath: ['secretRef'], nameField: 'name' },
+  { kind: 'ConfigMap', referencePath: ['configMapRef'], nameField: 'name' },
+  { kind: 'Secret', referencePath: ['csi', 'nodePublishSecretRef'], nameField: 'name' },
 ]
 
 /**
- * The Secrets to which the form moves passwords. The Install step shows how to create these; any other Secret
- * may belong to an operator.
+ * The names of the Secrets to which the form moves passwords. Their checks come with a command that creates
+ * them. Other Secrets in volumes and variables get no such command, because an operator may create them.
  */
 export const passwordSecrets = { proxy: 'proxy-login', controlPlane: 'control-plane-env', etcd: 'etcd-env' }
 
-/**
- * Returns the word that stands for the value of a key in one of `passwordSecrets`. The login of the proxy
- * becomes part of a URL. Any other key is named after its variable, and holds that variable's whole value.
- */
-function choosePlaceholder(secretName: string, key: string): string {
-  if (secretName === passwordSecrets.proxy)
-    return key === 'username' ? 'PERCENT_ENCODED_USER' : 'PERCENT_ENCODED_PASSWORD'
-  if (/(?:proxy|url|uri)$/i.test(key)) return 'WHOLE_URL'
-  return /(?:password|passwd|pass|pwd)$/i.test(key) ? 'PASSWORD' : 'WHOLE_VALUE'
-}
+/** Matches variables such as `HTTPS_PROXY` and `DATABASE_URL`. */
+const urlVariablePattern = /(?:proxy|url|uri)$/i
+/** Matches variables such as `DB_PASSWORD`. */
+const passwordVariablePattern = /(?:password|passwd|pass|pwd)$/i
 
-/** The objects and classes without which a pod is not created, or does not start. */
+/** Lists a check for each object and class without which a pod is not created, or does not start. */
 export function listPodReferenceChecks(workload: Workload, input: ReferenceInput): readonly HostCheck[] {
   const { podSpec } = workload
   const namespace = read.string(workload.object, ['metadata', 'namespace']) || input.release.namespace
-  const priority = read.string(podSpec, ['priorityClassName'])
-  const runtime = read.string(podSpec, ['runtimeClassName'])
-  const account = read.scalarAsString(podSpec, ['serviceAccountName'])
-  const drivers = read.list(podSpec, ['volumes']).map((volume) => read.string(volume, ['csi', 'driver']))
+  const checks = listClassAndDriverChecks(podSpec)
+  const serviceAccount = read.scalarAsString(podSpec, ['serviceAccountName'])
+  if (serviceAccount !== '')
+    checks.push(buildNamespacedObjectCheck('ServiceAccount', serviceAccount, namespace))
   return [
-    ...(priority === '' ? [] : [buildClusterObjectCheck('PriorityClass', priority)]),
-    ...(runtime === '' ? [] : [buildClusterObjectCheck('RuntimeClass', runtime)]),
-    ...drivers.filter((name) => name !== '').map((name) => buildClusterObjectCheck('CSIDriver', name)),
-    ...(account === '' ? [] : [buildNamespacedObjectCheck('ServiceAccount', account, namespace)]),
-    ...listReferences(workload).map(({ kind, name, keys }) =>
-      kind === 'Secret' && keys.length > 0 && Object.values(passwordSecrets).includes(name)
-        ? buildSecretCheck(
-            name,
-            namespace,
-            Object.fromEntries(keys.map((key) => [key, choosePlaceholder(name, key)])),
-          )
-        : buildNamespacedObjectCheck(kind, name, namespace, keys),
-    ),
+    ...checks,
+    ...listReferencedObjects(workload).map((object) => buildReferencedObjectCheck(object, namespace)),
     ...listPullSecretChecks(podSpec, input, namespace),
   ]
 }
 
-interface Reference {
-  readonly kind: string
-  readonly name: string
-  readonly keys: readonly string[]
+/** Lists the checks for the image pull Secrets of a ServiceAccount. Other kinds of objects get none. */
+export function listAccountPullSecretChecks(object: JsonObject, input: ReferenceInput): readonly HostCheck[] {
+  if (object['kind'] !== 'ServiceAccount') return []
+  return listPullSecretChecks(object, input, input.release.namespace)
 }
 
-/** The objects that the volumes and variables of a pod need, each once with all of its keys. */
-function listReferences(workload: Workload): readonly Reference[] {
-  const volumes = read.list(workload.podSpec, ['volumes'])
-  const referrers = [
-    ...volumes,
-    ...volumes.flatMap((volume) => read.list(volume, ['projected', 'sources'])),
-    ...listAllContainers(workload).flatMap((container) => [
-      ...read.list(container, ['env']),
-      ...read.list(container, ['envFrom']),
-    ]),
-  ]
-  const referencesById = new Map<string, Reference>()
-  for (const referrer of referrers)
-    for (const { kind, source, name: field } of referenceFields) {
-      const reference = read.object(referrer, source)
-      const name = read.scalarAsString(reference, [field])
+function listClassAndDriverChecks(podSpec: JsonObject): HostCheck[] {
+  const checks: HostCheck[] = []
+  const priorityClass = read.string(podSpec, ['priorityClassName'])
+  if (priorityClass !== '') checks.push(buildClusterObjectCheck('PriorityClass', priorityClass))
+  const runtimeClass = read.string(podSpec, ['runtimeClassName'])
+  if (runtimeClass !== '') checks.push(buildClusterObjectCheck('RuntimeClass', runtimeClass))
+  for (const volume of read.list(podSpec, ['volumes'])) {
+    const driver = read.string(volume, ['csi', 'driver'])
+    if (driver !== '') checks.push(buildClusterObjectCheck('CSIDriver', driver))
+  }
+  return checks
+}
+
+/** Lists the objects that the volumes and variables of a pod need, each once with all of its keys. */
+function listReferencedObjects(workload: Workload): readonly ReferencedObject[] {
+  const objectsById = new Map<string, ReferencedObject>()
+  for (const volumeOrVariable of listVolumesAndVariables(workload)) {
+    for (const { kind, referencePath, nameField } of referenceFields) {
+      const reference = read.object(volumeOrVariable, referencePath)
+      const name = read.scalarAsString(reference, [nameField])
       if (name === '' || reference['optional'] === true) continue
       const id = `${kind}/${name}`
-      const items = read.list(reference, ['items']).map((item) => read.scalarAsString(item, ['key']))
-      const keys = [
-        ...(referencesById.get(id)?.keys ?? []),
-        read.scalarAsString(reference, ['key']),
-        ...items,
-      ]
-      referencesById.set(id, { kind, name, keys: [...new Set(keys)].filter((key) => key !== '').toSorted() })
+      const earlierKeys = objectsById.get(id)?.keys ?? []
+      const keys = new Set([...earlierKeys, ...listReferencedKeys(reference)])
+      objectsById.set(id, { kind, name, keys: [...keys].toSorted() })
     }
-  return [...referencesById.values()]
+  }
+  return [...objectsById.values()]
 }
 
-/** Checks for the image pull Secrets of a ServiceAccount; empty for other kinds. */
-export const listAccountPullSecretChecks = (
-  object: JsonObject,
-  input: ReferenceInput,
-): readonly HostCheck[] =>
-  object['kind'] === 'ServiceAccount' ? listPullSecretChecks(object, input, input.release.namespace) : []
+function listVolumesAndVariables(workload: Workload): readonly Json[] {
+  const volumes = read.list(workload.podSpec, ['volumes'])
+  const projectedSources = volumes.flatMap((volume) => read.list(volume, ['projected', 'sources']))
+  const variables = listAllContainers(workload).flatMap((container) => [
+    ...read.list(container, ['env']),
+    ...read.list(container, ['envFrom']),
+  ])
+  return [...volumes, ...projectedSources, ...variables]
+}
 
-const listPullSecretChecks = (
+/** A variable names one `key` of a Secret or ConfigMap, and a volume can name several in its `items`. */
+function listReferencedKeys(reference: JsonObject): readonly string[] {
+  const variableKey = read.scalarAsString(reference, ['key'])
+  const volumeKeys = read.list(reference, ['items']).map((item) => read.scalarAsString(item, ['key']))
+  return [variableKey, ...volumeKeys].filter((key) => key !== '')
+}
+
+function buildReferencedObjectCheck({ kind, name, keys }: ReferencedObject, namespace: string): HostCheck {
+  const isPasswordSecret =
+    kind === 'Secret' && keys.length > 0 && Object.values(passwordSecrets).includes(name)
+  if (!isPasswordSecret) return buildNamespacedObjectCheck(kind, name, namespace, keys)
+  const placeholdersByKey = Object.fromEntries(keys.map((key) => [key, choosePlaceholder(name, key)]))
+  return buildSecretCheck(name, namespace, placeholdersByKey)
+}
+
+/** Returns the word that stands for the value of a key in the command that creates a password Secret. */
+function choosePlaceholder(secretName: string, key: string): string {
+  // The login of the proxy becomes part of a URL.
+  if (secretName === passwordSecrets.proxy) {
+    return key === 'username' ? 'PERCENT_ENCODED_USER' : 'PERCENT_ENCODED_PASSWORD'
+  }
+  // Any other key is named after its variable, and holds that variable's whole value.
+  if (urlVariablePattern.test(key)) return 'WHOLE_URL'
+  return passwordVariablePattern.test(key) ? 'PASSWORD' : 'WHOLE_VALUE'
+}
+
+function listPullSecretChecks(
   podOrAccount: JsonObject,
   input: ReferenceInput,
   namespace: string,
-): readonly HostCheck[] =>
-  read
+): readonly HostCheck[] {
+  return read
     .list(podOrAccount, ['imagePullSecrets'])
     .map((secret) => read.scalarAsString(secret, ['name']))
     .filter((name) => name !== '')
     .map((name) => buildPullSecretCheck(name, input, namespace))
+}
 
-const buildPullSecretCheck = (
+function buildPullSecretCheck(
   name: string,
   { release, registry = 'REGISTRY' }: ReferenceInput,
   namespace: string,
-): HostCheck => ({
-  ...buildNamespacedObjectCheck('Secret', name, namespace),
+): HostCheck {
+  const check = buildNamespacedObjectCheck('Secret', name, namespace)
   // A running virtual cluster may have the Secret already, so only a new one gets the command to create it.
-  ...(!release.isUpgrade && {
-    help: buildHowToCreateHelp(
-      formatCommandText(
-        'kubectl create secret docker-registry',
-        name,
-        ['--docker-server', registry],
-        ['--docker-username', 'USER'],
-        ['--docker-password', 'PASSWORD'],
-        ['--namespace', namespace],
-      ),
-    ),
-  }),
-})
+  if (release.isUpgrade) return check
+  const createCommand = formatCommandText(
+    'kubectl create secret docker-registry',
+    name,
+    ['--docker-server', registry],
+    ['--docker-username', 'USER'],
+    ['--docker-password', 'PASSWORD'],
+    ['--namespace', namespace],
+  )
+  return { ...check, help: buildHowToCreateHelp(createCommand) }
+}

@@ -10,35 +10,42 @@ import type { HostCheck } from './check.ts'
 /** Registries that everyone can pull from. */
 const publicRegistries = ['docker.io', 'ghcr.io', 'quay.io', 'registry.k8s.io', 'public.ecr.aws']
 
+/**
+ * Matches the registry in `registry.example.com/app`: a first part that has a dot or a port, or is
+ * `localhost`.
+ */
+const registryPrefixPattern = /^(?<address>[^/]*[.:][^/]*|localhost)\//
+
 interface Registry {
   readonly host: string
-  /** One of its images. */
   readonly image: string
 }
 
-/** The private registries of the images. */
+/** Lists each private registry from which the workloads pull, with the first of its images as a sample. */
 export function findPrivateRegistries(workloads: readonly Workload[]): readonly Registry[] {
-  const registries = workloads
-    .flatMap(listAllContainers)
-    .map((container) => read.string(container, ['image']))
-    .flatMap((image) => {
-      // The first part of an image is a host if it has a dot or a port, or is `localhost`:
-      // `registry.example.com/app`.
-      const host = /^([^/]*[.:][^/]*|localhost)\//.exec(image)?.[1]
-      return host === undefined || publicRegistries.includes(host) ? [] : [{ host, image }]
-    })
-  return registries.filter(
-    ({ host }, index) => registries.findIndex((registry) => registry.host === host) === index,
-  )
+  const registriesByAddress = new Map<string, Registry>()
+  for (const container of workloads.flatMap(listAllContainers)) {
+    const image = read.string(container, ['image'])
+    const address = registryPrefixPattern.exec(image)?.groups?.['address']
+    if (address === undefined || publicRegistries.includes(address)) continue
+    if (!registriesByAddress.has(address)) registriesByAddress.set(address, { host: address, image })
+  }
+  return [...registriesByAddress.values()]
 }
 
-/** Builds the check that a registry has the images. `copyCommands` copy them there, and may be empty. */
-export const buildRegistryCheck = ({ host, image }: Registry, copyCommands: string): HostCheck => ({
-  id: `registry/${host}`,
-  requiredObject: { kind: 'Registry', namespace: null, name: host },
-  title: t`${host} contains the images of vCluster`,
-  command: formatCommandText('docker manifest inspect', image),
-  ...(copyCommands !== '' && {
-    help: { label: t`How to copy them`, kind: 'preparation' as const, text: copyCommands },
-  }),
-})
+/**
+ * Builds the check that a registry has the images. If there is a script that copies them there, it is offered
+ * as help.
+ */
+export function buildRegistryCheck(registry: Registry, imageCopyScript: string): HostCheck {
+  const check: HostCheck = {
+    id: `registry/${registry.host}`,
+    requiredObject: { kind: 'Registry', namespace: null, name: registry.host },
+    title: t`${registry.host} contains the images of vCluster`,
+    command: formatCommandText('docker manifest inspect', registry.image),
+  }
+  if (imageCopyScript === '') return check
+  // The script is a preparation: the user always runs it before the installation, not only if the check
+  // fails.
+  return { ...check, help: { label: t`How to copy them`, kind: 'preparation', text: imageCopyScript } }
+}

@@ -16,48 +16,66 @@ import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts
  * accepts two sets of keys, so it has no entry.
  * Source: vcluster-docs configure/vcluster-yaml/snapshots.mdx.
  */
-const secretKeys = new Map<string, Readonly<Record<string, string>>>([
+const secretPlaceholdersByStorageType = new Map<string, Readonly<Record<string, string>>>([
   ['s3', { ...awsKeyPlaceholders, AWS_SESSION_TOKEN: '' }],
   ['oci', { username: 'USER', password: 'PASSWORD' }],
 ])
 
-/** The Secret, bucket or volume claim that scheduled snapshots need. */
+/** The volume in which the chart keeps the data of the control plane. */
+const dataVolumeName = 'data'
+
+/** Matches the query parameter `url`, which names an S3 server other than Amazon's. */
+const customServerParameterPattern = /[?&]url=/
+
+/** Lists the checks for the Secret, bucket or volume claim that scheduled snapshots need. */
 export const listSnapshotChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
-  const section = findSnapshotSection(values)
-  if (!section) return []
-  const type = read.string(values, [...section, 'storage', 'type'])
-  const storage = read.object(values, [...section, 'storage', type])
-  if (type === 'container') return listClaimChecks(values, read.string(storage, ['volume', 'name']), release)
+  const sectionPath = findSnapshotSection(values)
+  if (!sectionPath) return []
+  const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
+  const storage = read.object(values, [...sectionPath, 'storage', storageType])
+  if (storageType === 'container')
+    return listClaimChecks(values, read.string(storage, ['volume', 'name']), release)
   const url = read.string(storage, ['url']) || read.string(storage, ['blobUrl'])
-  const hasKey = hasSnapshotKey(values, type)
-  // The parameter `url` names an S3 server other than Amazon's.
-  const hasOwnServer = /[?&]url=/.test(url)
+  const hasCredentials = hasSnapshotKey(values, storageType)
+  const hasCustomS3Server = customServerParameterPattern.test(url)
   return [
-    ...listCredentialChecks(type, storage, release),
-    ...listCloudStorageChecks(values, { url, hasOwnServer, hasKey }, config),
+    ...listCredentialChecks(storageType, storage, release),
+    ...listCloudStorageChecks(
+      values,
+      { url, hasOwnServer: hasCustomS3Server, hasKey: hasCredentials },
+      config,
+    ),
   ]
 }
 
-function listCredentialChecks(type: string, storage: JsonObject, release: Release): readonly HostCheck[] {
-  const name = read.string(storage, ['credential', 'secretName'])
+function listCredentialChecks(
+  storageType: string,
+  storage: JsonObject,
+  release: Release,
+): readonly HostCheck[] {
+  const secretName = read.string(storage, ['credential', 'secretName'])
   const namespace = read.string(storage, ['credential', 'secretNamespace']) || release.namespace
-  if (!parseDnsSubdomain(name).ok || !parseDnsLabel(namespace).ok) return []
-  const keys = secretKeys.get(type)
+  // No object can have an empty or invalid name, so there is nothing to look for.
+  const canSecretExist = parseDnsSubdomain(secretName).ok && parseDnsLabel(namespace).ok
+  if (!canSecretExist) return []
+  const placeholdersByKey = secretPlaceholdersByStorageType.get(storageType)
   // Only a new installation gets the command that creates the Secret.
-  return keys && !release.isUpgrade
-    ? [buildSecretCheck(name, namespace, keys)]
-    : [buildNamespacedObjectCheck('Secret', name, namespace, Object.keys(keys ?? {}))]
+  if (placeholdersByKey && !release.isUpgrade)
+    return [buildSecretCheck(secretName, namespace, placeholdersByKey)]
+  return [buildNamespacedObjectCheck('Secret', secretName, namespace, Object.keys(placeholdersByKey ?? {}))]
 }
 
-/**
- * Checks for the volume claim of the snapshots, unless it is a volume of the control plane, which is checked
- * elsewhere.
- */
-function listClaimChecks(values: JsonObject, name: string, { namespace }: Release): readonly HostCheck[] {
-  const isInPod =
-    name === 'data' || read.objectList(values, paths.addVolumes).some((volume) => volume['name'] === name)
-  return isInPod || !parseDnsSubdomain(name).ok
-    ? []
-    : [buildNamespacedObjectCheck('PersistentVolumeClaim', name, namespace)]
+/** Checks for the volume claim of the snapshots. The volumes of the control plane are checked elsewhere. */
+function listClaimChecks(
+  values: JsonObject,
+  volumeName: string,
+  { namespace }: Release,
+): readonly HostCheck[] {
+  const isControlPlaneVolume =
+    volumeName === dataVolumeName ||
+    read.objectList(values, paths.addVolumes).some((volume) => volume['name'] === volumeName)
+  if (isControlPlaneVolume) return []
+  const canClaimExist = parseDnsSubdomain(volumeName).ok
+  return canClaimExist ? [buildNamespacedObjectCheck('PersistentVolumeClaim', volumeName, namespace)] : []
 }

@@ -16,118 +16,153 @@ import { detectEbsDriver, type KnownHost } from './fitting-class.ts'
 // Builds the checks that the host cluster has the storage classes and CSI drivers for the rendered volume
 // claims.
 
-/** Storage classes of the volume claims; an empty string is the default class. */
-function listClaimedClasses(objects: readonly JsonObject[]): readonly string[] {
+/** A claim without a class name gets the default class. */
+const unsetClassName = ''
+
+/**
+ * The name of a CSI driver, or null if it is unknown whether EKS runs in Auto Mode, which has its own driver.
+ */
+type DiskDriver = string | null
+
+/** Lists the checks for the storage classes of the claims among `objects`, and on EKS for the disk driver. */
+export function listStorageChecks(
+  objects: readonly JsonObject[],
+  { cluster, host: hostFacts }: KnownHost,
+): readonly HostCheck[] {
+  const classNames = listClaimedClassNames(objects)
+  if (classNames.length === 0) return []
+  const { platform } = cluster
+  const isEks = platform === 'eks'
+  // Outside EKS, the driver only appears in the manifest for a Hyperdisk class, which is Google's.
+  const driver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
+  const checks = isEks ? [buildEbsDriverCheck(driver)] : []
+  // If the host facts list the classes, a check is no work for the user, so every class gets one.
+  const canCheckAutomatically = Boolean(hostFacts?.storageClasses)
+  for (const className of classNames) {
+    if (!canCheckAutomatically && doesPlatformDecideClass(className, cluster)) continue
+    const isDefaultClass = className === unsetClassName
+    checks.push(
+      isDefaultClass ? buildDefaultClassCheck(platform) : buildStorageClassCheck(className, platform, driver),
+    )
+  }
+  return checks
+}
+
+function listClaimedClassNames(objects: readonly JsonObject[]): readonly string[] {
   const claims = objects.flatMap((object) =>
     object['kind'] === 'PersistentVolumeClaim' ? [object] : readAsWorkload(object).claimTemplates,
   )
   return [...new Set(claims.map((claim) => read.string(claim, ['spec', 'storageClassName'])))]
 }
 
-/**
- * Lists the checks for the claims among `objects`. A class that every cluster of the platform has needs no
- * check by the user. It is listed only if the host's classes were read, because they answer the check.
- */
-export function listStorageChecks(
-  objects: readonly JsonObject[],
-  { cluster, host }: KnownHost,
-): readonly HostCheck[] {
-  const classes = listClaimedClasses(objects)
-  if (classes.length === 0) return []
-  const { platform, kubeVersion } = cluster
-  const areClassesRead = Boolean(host?.storageClasses)
-  const driver = platform === 'eks' ? detectEbsDriver(host, classes) : cloudDiskDrivers.google
-  return [
-    ...(platform === 'eks' ? [buildEbsDriverCheck(driver)] : []),
-    ...classes.flatMap((name) => {
-      // An empty name means the default class. New clusters on EKS never have one, which a rule reports.
-      if (name === '')
-        return !areClassesRead && (platform === 'eks' || getPlatformFacts(platform).defaultClass)
-          ? []
-          : [buildDefaultClassCheck(platform)]
-      // Some classes are only built in from a certain Kubernetes version on.
-      const mayBeTooOld = kubeVersion === null && Object.hasOwn(firstKubernetesVersions.classes, name)
-      return !areClassesRead && !mayBeTooOld && isBuiltInStorageClass(name, platform, kubeVersion)
-        ? []
-        : [buildStorageClassCheck(name, platform, driver)]
-    }),
-  ]
+/** Whether the platform already tells us if the class exists, so that the user need not look. */
+function doesPlatformDecideClass(
+  className: string,
+  { platform, kubeVersion }: KnownHost['cluster'],
+): boolean {
+  if (className === unsetClassName) {
+    // New clusters on EKS never have a default class, which a rule reports.
+    return platform === 'eks' || Boolean(getPlatformFacts(platform).defaultClass)
+  }
+  const needsMinimumKubeVersion = Object.hasOwn(firstKubernetesVersions.classes, className)
+  if (needsMinimumKubeVersion && kubeVersion === null) return false
+  return isBuiltInStorageClass(className, platform, kubeVersion)
 }
 
-/** Builds the check for the EBS driver on EKS. `driver` is null if it is unknown whether Auto Mode is on. */
-function buildEbsDriverCheck(driver: string | null): HostCheck {
-  const rule = 'storageclass-eks-driver'
+function buildEbsDriverCheck(driver: DiskDriver): HostCheck {
+  const ruleId = 'storageclass-eks-driver'
   if (driver === cloudDiskDrivers.ebsAutoMode)
-    return { ...buildClusterObjectCheck('CSIDriver', driver), ruleId: rule }
+    return { ...buildClusterObjectCheck('CSIDriver', driver), ruleId }
+  const addOnCheck = buildClusterObjectCheck('CSIDriver', cloudDiskDrivers.ebsAddOn)
+  const help: HostCheck['help'] = {
+    title: t`Install ${cloudDiskDrivers.ebsAddOn}`,
+    label: t`Not needed with Auto Mode. Replace CLUSTER and ACCOUNT.`,
+    kind: 'commands',
+    text: formatEbsAddOnScript(),
+  }
+  const mayUseAutoMode = driver === null
+  if (!mayUseAutoMode) return { ...addOnCheck, title: t`The EBS CSI driver is installed`, ruleId, help }
   return {
-    ...buildClusterObjectCheck('CSIDriver', cloudDiskDrivers.ebsAddOn),
-    ...(driver === null
-      ? {
-          title: t`An EBS CSI driver is installed, by Auto Mode or as an add-on`,
-          autoModeDriverName: cloudDiskDrivers.ebsAutoMode,
-          command: formatCommandText('kubectl get', 'csidrivers'),
-        }
-      : { title: t`The EBS CSI driver is installed` }),
-    ruleId: rule,
-    help: {
-      title: t`Install ${cloudDiskDrivers.ebsAddOn}`,
-      label: t`Not needed with Auto Mode. Replace CLUSTER and ACCOUNT.`,
-      kind: 'commands',
-      text: `${formatCommandText('eksctl utils associate-iam-oidc-provider', ['--cluster', 'CLUSTER'], ['--approve'])}\n${formatCommandText(
-        'eksctl create iamserviceaccount',
-        ['--cluster', 'CLUSTER'],
-        ['--namespace', 'kube-system'],
-        ['--name', 'ebs-csi-controller-sa'],
-        ['--role-name', 'ebs-csi-CLUSTER'],
-        ['--role-only'],
-        ['--approve'],
-        ['--attach-policy-arn', 'arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy'],
-      )}
-${formatCommandText(
-  'eksctl create addon',
-  ['--cluster', 'CLUSTER'],
-  ['--name', 'aws-ebs-csi-driver'],
-  ['--service-account-role-arn', 'arn:aws:iam::ACCOUNT:role/ebs-csi-CLUSTER'],
-)}
-`,
-    },
+    ...addOnCheck,
+    title: t`An EBS CSI driver is installed, by Auto Mode or as an add-on`,
+    autoModeDriverName: cloudDiskDrivers.ebsAutoMode,
+    command: formatCommandText('kubectl get', 'csidrivers'),
+    ruleId,
+    help,
   }
 }
 
-const buildDefaultClassCheck = (platform: Platform | null): HostCheck => ({
-  id: 'storageclass',
-  requiredObject: { kind: 'StorageClass', namespace: null, name: '' },
-  title:
-    platform === 'openshift'
-      ? t`On bare metal, a default storage class was added`
-      : t`The host cluster has a default storage class`,
-  command: formatCommandText('kubectl get', 'storageclass'),
-  ruleId: 'storageclass-unset',
-})
+function formatEbsAddOnScript(): string {
+  const oidcProviderCommand = formatCommandText(
+    'eksctl utils associate-iam-oidc-provider',
+    ['--cluster', 'CLUSTER'],
+    ['--approve'],
+  )
+  const roleCommand = formatCommandText(
+    'eksctl create iamserviceaccount',
+    ['--cluster', 'CLUSTER'],
+    ['--namespace', 'kube-system'],
+    ['--name', 'ebs-csi-controller-sa'],
+    ['--role-name', 'ebs-csi-CLUSTER'],
+    ['--role-only'],
+    ['--approve'],
+    ['--attach-policy-arn', 'arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy'],
+  )
+  const addOnCommand = formatCommandText(
+    'eksctl create addon',
+    ['--cluster', 'CLUSTER'],
+    ['--name', 'aws-ebs-csi-driver'],
+    ['--service-account-role-arn', 'arn:aws:iam::ACCOUNT:role/ebs-csi-CLUSTER'],
+  )
+  return `${oidcProviderCommand}\n${roleCommand}\n${addOnCommand}\n`
+}
+
+function buildDefaultClassCheck(platform: Platform | null): HostCheck {
+  return {
+    id: 'storageclass',
+    requiredObject: { kind: 'StorageClass', namespace: null, name: unsetClassName },
+    title:
+      platform === 'openshift'
+        ? t`On bare metal, a default storage class was added`
+        : t`The host cluster has a default storage class`,
+    command: formatCommandText('kubectl get', 'storageclass'),
+    ruleId: 'storageclass-unset',
+  }
+}
 
 /**
- * Builds the check for a class. If its name identifies the disk type, the help has a manifest for it.
- * `driver` is null if it is unknown whether EKS runs in Auto Mode; there are two manifests then.
+ * Builds the check that a class exists. If its name identifies the disk type, the help has a manifest for it.
  */
-function buildStorageClassCheck(name: string, platform: Platform | null, driver: string | null): HostCheck {
-  const check = { ...buildClusterObjectCheck('StorageClass', name), ruleId: 'storageclass-not-builtin' }
-  const type = guessDiskType(name, platform)
-  if (type !== 'gp3' && type !== hyperdiskClassName) return check
-  const buildManifest = (provisioner: string): string => `apiVersion: storage.k8s.io/v1
+function buildStorageClassCheck(className: string, platform: Platform | null, driver: DiskDriver): HostCheck {
+  const check = { ...buildClusterObjectCheck('StorageClass', className), ruleId: 'storageclass-not-builtin' }
+  const diskType = guessDiskType(className, platform)
+  // Google's Hyperdisk class has the same name as its disk type.
+  if (diskType !== 'gp3' && diskType !== hyperdiskClassName) return check
+  const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
+  const manifest = formatClassManifest(
+    className,
+    diskType,
+    driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`,
+  )
+  const help = { label: t`Copy its manifest`, kind: 'manifest', text: manifest } as const
+  const mayUseAutoMode = driver === null
+  if (!mayUseAutoMode) return { ...check, help }
+  const autoModeHelp = {
+    label: t`Copy it for Auto Mode`,
+    text: formatClassManifest(className, diskType, ebsAutoMode),
+  }
+  return { ...check, help: { ...help, otherHostVariant: autoModeHelp } }
+}
+
+function formatClassManifest(className: string, diskType: string, provisioner: string): string {
+  return `apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  name: ${name}
+  name: ${className}
 provisioner: ${provisioner}
 parameters:
-  type: ${type}${type === 'gp3' ? '\n  encrypted: "true"' : ''}
+  type: ${diskType}${diskType === 'gp3' ? '\n  encrypted: "true"' : ''}
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 `
-  const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const text = buildManifest(driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
-  const other = driver === null && { label: t`Copy it for Auto Mode`, text: buildManifest(ebsAutoMode) }
-  return {
-    ...check,
-    help: { label: t`Copy its manifest`, kind: 'manifest', text, ...(other && { otherHostVariant: other }) },
-  }
 }

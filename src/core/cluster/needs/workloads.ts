@@ -6,36 +6,212 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck, buildKubectlGetCheck } from './check.ts'
 import { buildCrdCheck } from './custom-resources.ts'
 import { buildNetworkPolicyCheck } from './enforcement.ts'
-import {
-  selectorToRequirements,
-  formatLabelSelector,
-  buildMatchingNodeCheck,
-  labelsToRequirements,
-} from './nodes.ts'
+import { buildMatchingNodeCheck } from './nodes.ts'
+import { labelsToRequirements, formatLabelSelector, selectorToRequirements } from './label-requirements.ts'
 
 // The workloads of tenants run on the host cluster, so each enabled sync setting or integration needs
 // something there, such as an Ingress class or Istio. This file builds the checks for that.
 
-const isEnabled = (values: JsonObject, section: string): boolean =>
-  read.switchAsString(values, splitDottedPath(`${section}.enabled`)) === 'true'
+/** What the host cluster must have if one of some sections of the values is enabled. All paths are dotted. */
+interface SectionPrerequisite {
+  readonly mainPath: string
+  /** Further sections that need the same from the host cluster. */
+  readonly otherPaths?: readonly string[]
+  /** It gets the values at `mainPath`, or `{}` if only one of the other sections is enabled. */
+  readonly buildChecks: (
+    sectionValues: JsonObject,
+    platform: Platform | null,
+  ) => HostCheck | readonly HostCheck[]
+}
 
-/** Builds the check that any object of a kind exists, or one that the selector of a section matches. */
-function buildAnyObjectCheck(
+const toHost = 'sync.toHost'
+const fromHost = 'sync.fromHost'
+
+/**
+ * Sources: pkg/controllers/resources and pkg/integrations of loft-sh/vcluster 0.36.1, and its manual.
+ * @checked 2026-12-26
+ */
+const sectionPrerequisites: readonly SectionPrerequisite[] = [
+  {
+    mainPath: `${fromHost}.ingressClasses`,
+    otherPaths: [`${toHost}.ingresses`],
+    buildChecks: (sectionValues) =>
+      buildKindExistsCheck(
+        'IngressClass',
+        'ingressclasses',
+        t`An Ingress class exists for tenants`,
+        sectionValues,
+      ),
+  },
+  {
+    mainPath: `${fromHost}.storageClasses`,
+    buildChecks: (sectionValues) =>
+      buildKindExistsCheck(
+        'StorageClass',
+        'storageclasses',
+        t`A storage class exists for tenants`,
+        sectionValues,
+      ),
+  },
+  {
+    mainPath: `${fromHost}.priorityClasses`,
+    buildChecks: (sectionValues) =>
+      buildKindExistsCheck(
+        'PriorityClass',
+        'priorityclasses',
+        t`A priority class exists for tenants`,
+        sectionValues,
+      ),
+  },
+  {
+    mainPath: `${fromHost}.runtimeClasses`,
+    buildChecks: (sectionValues) =>
+      buildKindExistsCheck(
+        'RuntimeClass',
+        'runtimeclasses',
+        t`A runtime class exists for tenants`,
+        sectionValues,
+      ),
+  },
+  {
+    mainPath: `${fromHost}.deviceClasses`,
+    otherPaths: [`${toHost}.resourceClaims`, `${toHost}.resourceClaimTemplates`],
+    buildChecks: (sectionValues) =>
+      buildKindExistsCheck(
+        'DeviceClass',
+        'deviceclasses.v1.resource.k8s.io',
+        t`A device class exists for tenants`,
+        sectionValues,
+      ),
+  },
+  {
+    mainPath: `${toHost}.persistentVolumes`,
+    otherPaths: [`${toHost}.storageClasses`],
+    buildChecks: () =>
+      buildKindExistsCheck(
+        'CSIDriver',
+        'csidrivers',
+        t`A CSI driver is installed for the volumes of tenants`,
+      ),
+  },
+  {
+    mainPath: `${fromHost}.volumeSnapshotClasses`,
+    otherPaths: [`${toHost}.volumeSnapshots`, `${toHost}.volumeSnapshotContents`],
+    buildChecks: () =>
+      buildKindExistsCheck('VolumeSnapshotClass', 'volumesnapshotclasses', t`A volume snapshot class exists`),
+  },
+  {
+    mainPath: 'policies.networkPolicy',
+    otherPaths: [`${toHost}.networkPolicies`],
+    buildChecks: (_, platform) => buildNetworkPolicyCheck(platform),
+  },
+  { mainPath: `${toHost}.serviceAccounts`, buildChecks: buildIssuerTrustCheck },
+  {
+    mainPath: `${fromHost}.gateways`,
+    otherPaths: [
+      `${fromHost}.gatewayClasses`,
+      `${toHost}.gatewayApi`,
+      `${toHost}.gatewayApi.gateways`,
+      `${toHost}.gatewayApi.httpRoutes`,
+      `${toHost}.gatewayApi.tlsRoutes`,
+      `${toHost}.gatewayApi.backendTLSPolicies`,
+    ],
+    buildChecks: listGatewayChecks,
+  },
+  { mainPath: 'integrations.metricsServer', buildChecks: buildMetricsCheck },
+  {
+    mainPath: 'integrations.externalSecrets',
+    buildChecks: () => buildCrdCheck('externalsecrets.external-secrets.io'),
+  },
+  {
+    mainPath: 'integrations.istio',
+    buildChecks: () =>
+      buildKubectlGetCheck('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
+        '--namespace',
+        'istio-system',
+      ]),
+  },
+  {
+    mainPath: 'integrations.kubeVirt',
+    buildChecks: () =>
+      buildKubectlGetCheck('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
+  },
+]
+
+/** Matches the annotations with which EKS, GKE and AKS give a service account a cloud identity. */
+const identityAnnotationPattern = /^(?:eks\.amazonaws\.com|iam\.gke\.io|azure\.workload\.identity)\//
+
+/** Lists the checks for the classes, nodes and software that the workloads of tenants use. */
+export function listTenantWorkloadChecks(
+  values: JsonObject,
+  platform: Platform | null,
+): readonly HostCheck[] {
+  // On private nodes, the workloads use nothing of the host cluster.
+  if (isEnabled(values, 'privateNodes')) return []
+  const sectionChecks = sectionPrerequisites.flatMap(({ mainPath, otherPaths = [], buildChecks }) => {
+    if (isEnabled(values, mainPath))
+      return buildChecks(read.object(values, splitDottedPath(mainPath)), platform)
+    const isOtherSectionEnabled = otherPaths.some((sectionPath) => isEnabled(values, sectionPath))
+    return isOtherSectionEnabled ? buildChecks({}, platform) : []
+  })
+  return [...listTenantPodChecks(values), ...sectionChecks]
+}
+
+function isEnabled(values: JsonObject, sectionPath: string): boolean {
+  return read.switchAsString(values, splitDottedPath(`${sectionPath}.enabled`)) === 'true'
+}
+
+/** Lists the checks for the settings that every tenant pod gets. */
+function listTenantPodChecks(values: JsonObject): readonly HostCheck[] {
+  const checks: HostCheck[] = []
+  // The node labels are enforced even if nodes are not synced.
+  const nodeLabels = read.object(values, splitDottedPath(`${fromHost}.nodes.selector.labels`))
+  const requirements = labelsToRequirements(nodeLabels)
+  const labelAlternatives = [requirements]
+  if (requirements.length > 0) checks.push(buildMatchingNodeCheck(labelAlternatives))
+
+  const priorityClass = read.string(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
+  if (priorityClass !== '') checks.push(buildClusterObjectCheck('PriorityClass', priorityClass))
+  const runtimeClass = read.string(values, splitDottedPath(`${toHost}.pods.runtimeClassName`))
+  if (runtimeClass !== '') checks.push(buildClusterObjectCheck('RuntimeClass', runtimeClass))
+
+  const annotations = read.object(
+    values,
+    splitDottedPath('controlPlane.advanced.workloadServiceAccount.annotations'),
+  )
+  const hasCloudIdentity = Object.keys(annotations).some((key) => identityAnnotationPattern.test(key))
+  if (hasCloudIdentity) checks.push(buildIssuerTrustCheck())
+  return checks
+}
+
+/**
+ * Builds the check that at least one object of a kind exists. If the section has a selector, the object must
+ * match it.
+ */
+function buildKindExistsCheck(
   kind: string,
-  plural: string,
+  resourceName: string,
   title: string,
-  section: JsonObject = {},
+  sectionValues: JsonObject = {},
 ): HostCheck {
-  const labels = selectorToRequirements(read.object(section, ['selector']))
-  const needs = { kind: `${kind}List`, namespace: null, name: '' }
-  if (labels.length === 0)
-    return { id: plural, requiredObject: needs, title, command: formatCommandText('kubectl get', plural) }
-  const selector = formatLabelSelector(labels)
+  const requirements = selectorToRequirements(read.object(sectionValues, ['selector']))
+  // The suffix `List` and the empty name ask for an object of any name.
+  const requiredObject = { kind: `${kind}List`, namespace: null, name: '' }
+  if (requirements.length === 0) {
+    return {
+      id: resourceName,
+      requiredObject,
+      title,
+      command: formatCommandText('kubectl get', resourceName),
+    }
+  }
+  const selector = formatLabelSelector(requirements)
+  const labelAlternatives = [requirements]
   return {
-    id: `${plural}/${selector}`,
-    requiredObject: { ...needs, labels: [labels] },
+    id: `${resourceName}/${selector}`,
+    requiredObject: { ...requiredObject, labels: labelAlternatives },
     title: t`${title}, with the labels ${selector}`,
-    command: formatCommandText('kubectl get', plural, ['--selector', selector]),
+    command: formatCommandText('kubectl get', resourceName, ['--selector', selector]),
   }
 }
 
@@ -52,156 +228,24 @@ function buildMetricsCheck(integration: JsonObject): HostCheck {
   }
 }
 
-const listGatewayChecks = (): readonly HostCheck[] => [
-  buildKubectlGetCheck(
-    'gateway-api',
-    t`The CRDs of the Gateway API are version 1.5 or later`,
-    'customresourcedefinition/gateways.gateway.networking.k8s.io',
-    [
-      '--output',
-      String.raw`custom-columns=VERSION:.metadata.annotations.gateway\.networking\.k8s\.io/bundle-version`,
-    ],
-  ),
-  buildAnyObjectCheck('GatewayClass', 'gatewayclasses', t`A controller has accepted a Gateway class`),
-]
+function listGatewayChecks(): readonly HostCheck[] {
+  const versionColumn = String.raw`custom-columns=VERSION:.metadata.annotations.gateway\.networking\.k8s\.io/bundle-version`
+  return [
+    buildKubectlGetCheck(
+      'gateway-api',
+      t`The CRDs of the Gateway API are version 1.5 or later`,
+      'customresourcedefinition/gateways.gateway.networking.k8s.io',
+      ['--output', versionColumn],
+    ),
+    buildKindExistsCheck('GatewayClass', 'gatewayclasses', t`A controller has accepted a Gateway class`),
+  ]
+}
 
-const buildIdentityCheck = (): HostCheck =>
-  buildKubectlGetCheck(
+/** The command of this check prints the OpenID Connect issuer of the host cluster. */
+function buildIssuerTrustCheck(): HostCheck {
+  return buildKubectlGetCheck(
     'cloud-identity',
     t`If pods use cloud identities, the cloud trusts the issuer of the host cluster`,
     ['--raw', '/.well-known/openid-configuration'],
   )
-
-const toHost = 'sync.toHost'
-const fromHost = 'sync.fromHost'
-
-/**
- * What the host cluster must have if one of these sections is enabled. The function gets the values of the
- * first section, or `{}` if only another one is enabled.
- * Sources: pkg/controllers/resources and pkg/integrations of loft-sh/vcluster 0.36.1, and its manual.
- * @checked 2026-12-26
- */
-const checksPerSection: readonly (readonly [
-  sections: readonly string[],
-  checks: (section: JsonObject, platform: Platform | null) => HostCheck | readonly HostCheck[],
-])[] = [
-  [
-    [`${fromHost}.ingressClasses`, `${toHost}.ingresses`],
-    (section) =>
-      buildAnyObjectCheck('IngressClass', 'ingressclasses', t`An Ingress class exists for tenants`, section),
-  ],
-  [
-    [`${fromHost}.storageClasses`],
-    (section) =>
-      buildAnyObjectCheck('StorageClass', 'storageclasses', t`A storage class exists for tenants`, section),
-  ],
-  [
-    [`${fromHost}.priorityClasses`],
-    (section) =>
-      buildAnyObjectCheck(
-        'PriorityClass',
-        'priorityclasses',
-        t`A priority class exists for tenants`,
-        section,
-      ),
-  ],
-  [
-    [`${fromHost}.runtimeClasses`],
-    (section) =>
-      buildAnyObjectCheck('RuntimeClass', 'runtimeclasses', t`A runtime class exists for tenants`, section),
-  ],
-  [
-    [`${fromHost}.deviceClasses`, `${toHost}.resourceClaims`, `${toHost}.resourceClaimTemplates`],
-    (section) =>
-      buildAnyObjectCheck(
-        'DeviceClass',
-        'deviceclasses.v1.resource.k8s.io',
-        t`A device class exists for tenants`,
-        section,
-      ),
-  ],
-  [
-    [`${toHost}.persistentVolumes`, `${toHost}.storageClasses`],
-    () =>
-      buildAnyObjectCheck('CSIDriver', 'csidrivers', t`A CSI driver is installed for the volumes of tenants`),
-  ],
-  [
-    [`${fromHost}.volumeSnapshotClasses`, `${toHost}.volumeSnapshots`, `${toHost}.volumeSnapshotContents`],
-    () =>
-      buildAnyObjectCheck('VolumeSnapshotClass', 'volumesnapshotclasses', t`A volume snapshot class exists`),
-  ],
-  [
-    ['policies.networkPolicy', `${toHost}.networkPolicies`],
-    (_, platform) => buildNetworkPolicyCheck(platform),
-  ],
-  [[`${toHost}.serviceAccounts`], buildIdentityCheck],
-  [
-    [
-      `${fromHost}.gateways`,
-      `${fromHost}.gatewayClasses`,
-      ...['', '.gateways', '.httpRoutes', '.tlsRoutes', '.backendTLSPolicies'].map(
-        (kind) => `${toHost}.gatewayApi${kind}`,
-      ),
-    ],
-    listGatewayChecks,
-  ],
-  [['integrations.metricsServer'], buildMetricsCheck],
-  [['integrations.externalSecrets'], () => buildCrdCheck('externalsecrets.external-secrets.io')],
-  [
-    ['integrations.istio'],
-    () =>
-      buildKubectlGetCheck('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
-        '--namespace',
-        'istio-system',
-      ]),
-  ],
-  [
-    ['integrations.kubeVirt'],
-    () => buildKubectlGetCheck('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
-  ],
-]
-
-/** Annotations with which EKS, GKE and AKS give a service account a cloud identity. */
-const identityKey = /^(?:eks\.amazonaws\.com|iam\.gke\.io|azure\.workload\.identity)\//
-
-/**
- * Lists the checks for the settings that every tenant pod gets. The node labels are enforced even if nodes
- * are not synced.
- */
-function listTenantPodChecks(values: JsonObject): readonly HostCheck[] {
-  const labels = labelsToRequirements(
-    read.object(values, splitDottedPath(`${fromHost}.nodes.selector.labels`)),
-  )
-  const priority = read.string(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
-  const runtime = read.string(values, splitDottedPath(`${toHost}.pods.runtimeClassName`))
-  const accountAnnotations = read.object(
-    values,
-    splitDottedPath('controlPlane.advanced.workloadServiceAccount.annotations'),
-  )
-  return [
-    ...(labels.length > 0 ? [buildMatchingNodeCheck([labels])] : []),
-    ...(priority === '' ? [] : [buildClusterObjectCheck('PriorityClass', priority)]),
-    ...(runtime === '' ? [] : [buildClusterObjectCheck('RuntimeClass', runtime)]),
-    ...(Object.keys(accountAnnotations).some((key) => identityKey.test(key)) ? [buildIdentityCheck()] : []),
-  ]
-}
-
-/**
- * The classes, nodes and software that the workloads of tenants use. With private nodes, they use nothing of
- * the host cluster.
- */
-export function listTenantWorkloadChecks(
-  values: JsonObject,
-  platform: Platform | null,
-): readonly HostCheck[] {
-  if (isEnabled(values, 'privateNodes')) return []
-  const sectionChecks = checksPerSection.flatMap(([sections, buildChecks]) => {
-    const [firstSection = ''] = sections
-    if (!sections.some((section) => isEnabled(values, section))) return []
-    return buildChecks(
-      isEnabled(values, firstSection) ? read.object(values, splitDottedPath(firstSection)) : {},
-      platform,
-    )
-  })
-  return [...listTenantPodChecks(values), ...sectionChecks]
 }

@@ -1,201 +1,203 @@
 import { readUrlScheme, findSingleAddressSecrets, maskVariables } from './logins.ts'
 import { couldBeLiteralSecret } from './names.ts'
-import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
+import { findConnectionStringSecrets } from './parameters.ts'
 import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
-// Finds passwords in the URLs and connection strings ("addresses") within a text, such as
-// `postgres://app:hunter2@db/app`, so that they can be redacted. A `SecretSpan` is the position of one
-// secret. This file only finds where an address may begin and end. In doubt, it tries each reading, and all
-// their secrets count.
+// Finds passwords in the URLs and connection strings within a text, such as `postgres://app:hunter2@db/app`,
+// so that they can be redacted. It is often unclear where a URL begins and ends, so each possibility is
+// searched, and all results count. The upper limits in the patterns, such as `{1,200}`, only keep the search
+// fast on long texts.
 
-type Search = (text: string) => readonly SecretSpan[]
+type FindSecrets = (text: string) => readonly SecretSpan[]
 
-/**
- * Runs `search` on each match of the pattern. A template such as `{{ .a }}` does not end a match, although it
- * has spaces.
- */
-const searchMatches = (text: string, pattern: RegExp, search: Search): SecretSpan[] =>
-  [...maskVariables(text).matchAll(pattern)].flatMap(({ 0: { length }, index }) =>
-    shiftSpans(search(text.slice(index, index + length)), index),
-  )
+/** Every supported format has one of these separators, so a text without them can be skipped. */
+const urlSeparatorPattern = /[@=%]|:\S/
 
-/** Matches a separator that a scheme follows, such as the comma in `https://a,https://b`. */
-const listSeparatorPattern = /[,;|(= ](?=[a-z][a-z\d+]{1,12}:\/\/)/
-
-/** Searches each address of a list. */
-function searchAddressList(text: string, search: Search): SecretSpan[] {
-  let nextStart = 0
-  return text.split(listSeparatorPattern).flatMap((address) => {
-    const start = nextStart
-    nextStart += address.length + 1
-    return shiftSpans(search(address), start)
-  })
-}
-
-const hostPattern = String.raw`(?:[\w.%-]+|\[[\da-f:.]+\])(?::\d+)?`
-/** What follows the login: hosts or a socket, the database, and parameters. */
-const locationPattern = new RegExp(
-  String.raw`^(?<hosts>\w*\([^()\s@]*\)|${hostPattern}(?:,${hostPattern}){0,20})?(?<path>/[\w./%-]*)?(?:\?[\w.-]+=\S*)?$`,
-  'i',
-)
-
-const parseLocation = (address: string) =>
-  locationPattern.exec(
-    maskVariables(address).slice(Math.max(readUrlScheme(address).length, address.lastIndexOf('@') + 1)),
-  )?.groups
-
-/**
- * Logins in another order or spelling: a line of `.pgpass` or of a list of proxies, Oracle, mymysql, and a
- * URL that is encoded as a whole.
- */
-const otherLoginPatterns = [
-  // `db:5432:app:user:PASSWORD`
-  /^(?:[a-z][\w.-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):(?![\da-f:/]*$)[a-z*][\w.-]*:(.+)/i,
-  // `user/PASSWORD@//db`
-  /^\w+\/(.+)(?=@(?:\/\/|[\w.-]+:\d+[/:]|[A-Z]\w+$))/,
-  // `tcp:db:3306*app/user/PASSWORD`
-  /^(?:tcp|unix):[^\s*]*\*\w*\/\w*\/(.+)/,
-  // `https%3A%2F%2FLOGIN%40example.com`
-  /^\w+%3A%2F%2F(.+)(?=%40)/i,
-]
-
-const findOtherLoginSecrets = (text: string): SecretSpan[] =>
-  otherLoginPatterns.flatMap((pattern) => {
-    // Each pattern matches from the start of the text to the end of the secret.
-    const [match = '', secret = ''] = pattern.exec(text) ?? []
-    return couldBeLiteralSecret(secret) ? createPasswordSpan(match.length - secret.length, match.length) : []
-  })
-
-const isAddress = (part: string): boolean =>
-  (part.includes('@') && parseLocation(part) !== undefined) ||
-  (readUrlScheme(part) !== '' && /^\S*[?&]\w*(?:password|pwd)=/i.test(part))
-
-/** Treats the whole text as one address, whose password can then contain spaces and quotes. */
-function findWholeAddressSecrets(text: string): SecretSpan[] {
-  const startsWithSchemeOrUser = /^[^\s:/="'{[(]*:\S/.test(text)
-  return [
-    ...(startsWithSchemeOrUser
-      ? searchAddressList(text, (part) => (isAddress(part) ? findSingleAddressSecrets(part) : []))
-      : []),
-    ...findConnectionStringSecrets(text),
-    ...findOtherLoginSecrets(text),
-  ]
-}
-
-/**
- * Treats a value as one address. The name of a flag or variable may come first, as in
- * `export DB=postgres://…`.
- */
-export function findAddressSecretsInValue(text: string): SecretSpan[] {
-  if (!/[:=]/.test(text)) return []
-  if (text !== text.trim()) return shiftSpans(findAddressSecretsInValue(text.trim()), text.search(/\S/))
-  // The name with its `=`, if an address or a connection string follows it.
-  const name = /^(?:export )?[\w.-]{1,200} ?= ?(?=[\w .-]{1,60}=|[\w.@%\\+-]*:)/.exec(text)?.[0] ?? ''
-  const spansAfterName = name === '' ? [] : findWholeAddressSecrets(text.slice(name.length))
-  return spansAfterName.length > 0 && !/pwd|pass/i.test(name)
-    ? shiftSpans(spansAfterName, name.length)
-    : findWholeAddressSecrets(text)
-}
-
-/** Searches from the first match to the end, or to the quote that closes an earlier one. */
-const searchFromFirstMatch = (pattern: RegExp, text: string, search: Search): SecretSpan[] => {
-  const start = maskVariables(text).search(pattern)
-  const end =
-    text.slice(0, start).includes("'") && text.lastIndexOf("'") > start ? text.lastIndexOf("'") : undefined
-  return start < 0 ? [] : shiftSpans(search(text.slice(start, end)), start)
-}
-
-/** Searches a word from its first scheme, user or keyword to its end. */
-function findWordSecrets(word: string): SecretSpan[] {
-  if (word.includes('://'))
-    return searchAddressList(word, (part) =>
-      searchFromFirstMatch(/(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i, part, (url) => [
-        ...findSingleAddressSecrets(url),
-        ...findConnectionStringSecrets(url),
-      ]),
-    )
-  return [
-    // A login without a scheme: `app:hunter2@db`.
-    ...(word.includes('@')
-      ? searchFromFirstMatch(/(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/, word, findSingleAddressSecrets)
-      : []),
-    // One of `otherLoginPatterns`, after an optional `NAME=`.
-    ...(/[:@%]/.test(word)
-      ? searchFromFirstMatch(/(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/, word, findOtherLoginSecrets)
-      : []),
-    // A connection string: `Server=db;Pwd=abc`.
-    ...(word.includes(';')
-      ? searchFromFirstMatch(/(?<![\w.-])\w{1,60}=(?!\w+=|')/, word, findConnectionStringSecrets)
-      : []),
-  ]
-}
-
-/** In running text, a URL goes on to the next `@` if no port follows its colon. */
+// These patterns select the parts of a text that may be a URL.
+const trimmedLinePattern = /\S(?:.*\S)?/g
+/** Matches `"abc"` and `'abc'`, but not from the apostrophe in `it's`. */
+const quotedTextPattern = /(?<![\w\\])(?:"(?:[^"\\\n]|\\.){1,9000}"|'[^'\n]{1,9000}')/g
+/** Matches 4 or more characters, up to a space, a double quote, a backtick, `\"` or `\n`. */
+const wordPattern = /(?:(?!\\["n])[^\s"`]){4,9000}/g
+/** Matches `https://user:pass with spaces@host`. Digits after the colon are a port, and do not match. */
 const urlWithSpacesPattern =
   /(?<![a-z\d+"'`])[a-z][a-z\d+]{0,30}:\/\/[\w.%-]{0,100}:(?!\d+\b)(?:(?!:\/\/)[^\n@]){1,200}@[^\s"'`]{1,300}/gi
 
-/** The secrets of all addresses and connection strings in a text: as a line, in quotes, or as a word. */
-export const findAddressSecretsInText = (text: string): readonly SecretSpan[] =>
-  /[@=%]|:\S/.test(text)
-    ? [
-        // Each line, without the spaces around it.
-        ...searchMatches(text, /\S(?:.*\S)?/g, findAddressSecretsInValue),
-        // Each text in double or single quotes.
-        ...searchMatches(text, /(?<![\w\\])(?:"(?:[^"\\\n]|\\.){1,9000}"|'[^'\n]{1,9000}')/g, (part) =>
-          shiftSpans(findAddressSecretsInValue(part.slice(1, -1)), 1),
-        ),
-        // Each word of 4 or more characters.
-        ...searchMatches(text, /(?:(?!\\["n])[^\s"`]){4,9000}/g, findWordSecrets),
-        ...searchMatches(text, urlWithSpacesPattern, (part) =>
-          searchAddressList(part, findSingleAddressSecrets),
-        ),
-      ]
-    : []
+/** These patterns find where a login or connection string starts within a word. */
+const startPatterns = {
+  /** Matches `https://` in `(https://a)`. */
+  scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
+  /** Matches `app:` in `DB=app:hunter2@db`, or the colon in `DB=:hunter2@db`, which has no user. */
+  user: /(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/,
+  /** Matches the position after a leading `NAME=`, or else the start of the word. */
+  value: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
+  /** Matches `Server=` in `DB=Server=db;Pwd=abc`: the first key that no further key or quote follows. */
+  connectionStringKey: /(?<![\w.-])\w{1,60}=(?!\w+=|')/,
+}
 
-/** Whether the value of this setting or variable is the address of a database. */
-export const isDataSource = (name: string, value: string): boolean =>
-  name === 'dataSource' ||
-  (/(?:data[-_]?source(?:[-_]?name)?|dsn|(?:database|db)[-_]?ur[il]|datastore[-_]endpoint)$/i.test(name) &&
-    /[:=]/.test(value))
+/** Matches `export DB=` or `--url=`, if a connection string (`Server=`), scheme or user (`app:`) follows. */
+const assignmentPrefixPattern = /^(?:export )?[\w.-]{1,200} ?= ?(?=[\w .-]{1,60}=|[\w.@%\\+-]*:)/
+const passwordKeyPattern = /pwd|pass/i
+/** Matches the start of `https://a` and of `app:hunter2@db`. */
+const leadingSchemeOrUserPattern = /^[^\s:/="'{[(]*:\S/
+/** Matches `jdbc:mysql://db?password=`. */
+const passwordParameterPattern = /^\S*[?&]\w*(?:password|pwd)=/i
+/** Matches a separator that a scheme follows, such as the comma in `https://a,https://b`. */
+const listSeparatorPattern = /[,;|(= ](?=[a-z][a-z\d+]{1,12}:\/\/)/
+
+/** Matches `db`, `db:5432` and `[::1]:5432`. */
+const hostSource = String.raw`(?:[\w.%-]+|\[[\da-f:.]+\])(?::\d+)?`
+/** Matches what follows the login of a URL: `db1,db2/app?ssl=true`, or `tcp(db:3306)/app` for MySQL. */
+const hostsAndPathPattern = new RegExp(
+  String.raw`^(?<hosts>\w*\([^()\s@]*\)|${hostSource}(?:,${hostSource}){0,20})?(?<path>/[\w./%-]*)?(?:\?[\w.-]+=\S*)?$`,
+  'i',
+)
 
 /**
- * Matches what is certainly a host. Without a path, other texts such as `admin:1234` and `p@ss` can be the
- * beginning of a password.
+ * Logins that are not written as `user:password@host`. Each match reaches from the start of the text to the
+ * end of the secret.
  */
-const certainHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
-/** Matches the format of PostgreSQL: `host=db password='a b'`. */
-const libpqPattern = /^(?:\s*\w+ *= *(?:'(?:[^'\\]|\\.)*'|[^\s';]+)(?=\s|$))+$/
-const maxAddressLength = 10_000
+const unusualLoginPatterns = [
+  // A line of `.pgpass` or of a list of proxies: `db:5432:app:user:PASSWORD`
+  /^(?:[a-z][\w.-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):(?![\da-f:/]*$)[a-z*][\w.-]*:(?<secret>.+)/i,
+  // Oracle: `user/PASSWORD@//db`
+  /^\w+\/(?<secret>.+)(?=@(?:\/\/|[\w.-]+:\d+[/:]|[A-Z]\w+$))/,
+  // mymysql: `tcp:db:3306*app/user/PASSWORD`
+  /^(?:tcp|unix):[^\s*]*\*\w*\/\w*\/(?<secret>.+)/,
+  // A URL that is encoded as a whole: `https%3A%2F%2FLOGIN%40example.com`
+  /^\w+%3A%2F%2F(?<secret>.+)(?=%40)/i,
+]
 
-/** Whether it is a finished URL, or has Go's MySQL format. */
-function isCompleteAddress(address: string): boolean {
-  const rest = address.slice(readUrlScheme(address).length)
-  const parts = parseLocation(address)
-  if (!parts) return false
-  // Without a scheme, Go's MySQL format has a login, or starts with `/database` or `tcp(`.
-  const isUrlOrMysql = rest !== address || /@|^\/|^\w+\(/.test(rest)
-  const startsWithParameter = /^[^:@?]*=/.test(rest)
-  if (!isUrlOrMysql || startsWithParameter) return false
-  return parts['path'] !== undefined || !rest.includes(':') || certainHostPattern.test(parts['hosts'] ?? '')
+/**
+ * Finds the secrets of all URLs and connection strings in a text, whether they are a line, a quoted text or a
+ * word.
+ */
+export function findAddressSecretsInText(text: string): readonly SecretSpan[] {
+  if (!urlSeparatorPattern.test(text)) return []
+  return [
+    ...searchEachMatch(text, trimmedLinePattern, findAddressSecretsInValue),
+    ...searchEachMatch(text, quotedTextPattern, searchBetweenQuotes),
+    ...searchEachMatch(text, wordPattern, searchWord),
+    ...searchEachMatch(text, urlWithSpacesPattern, (urls) =>
+      searchEachListedUrl(urls, findSingleAddressSecrets),
+    ),
+  ]
 }
 
 /**
- * The wizard's to-do comments for a data source, word for word: anything else may be a secret that the user
- * typed there.
+ * Finds the secrets of a value that is a URL or connection string as a whole, so its password may contain
+ * spaces and quotes. The name of a flag or variable may come first, as in `export DB=postgres://…`.
  */
-const todoCommentPattern =
-  /^TO FILL IN(?:, (?:the connection string of your database|a value that the address lacks|a value from the second file))?$/
+export function findAddressSecretsInValue(value: string): SecretSpan[] {
+  const hasSeparator = /[:=]/.test(value)
+  if (!hasSeparator) return []
+  if (value !== value.trim()) return shiftSpans(findAddressSecretsInValue(value.trim()), value.search(/\S/))
+  const prefix = assignmentPrefixPattern.exec(value)?.[0]
+  // In `Pwd=a:b;Server=db`, the prefix is the key of a password, and must not be cut off.
+  if (prefix !== undefined && !passwordKeyPattern.test(prefix)) {
+    const spansAfterPrefix = searchInAllFormats(value.slice(prefix.length))
+    if (spansAfterPrefix.length > 0) return shiftSpans(spansAfterPrefix, prefix.length)
+  }
+  return searchInAllFormats(value)
+}
 
-/** The secrets of a data source. If it cannot be parsed, as while it is typed, all of it is a secret. */
-export function findDataSourceSecrets(text: string): readonly SecretSpan[] {
-  if (!couldBeLiteralSecret(text)) return []
-  const value = text.trim()
-  if (todoCommentPattern.test(value.replaceAll(/\s+/g, ' '))) return []
-  const isShort = value.length <= maxAddressLength
-  let spans: readonly SecretSpan[]
-  if (isShort && libpqPattern.test(value)) spans = findParameterSecrets(value, 'space-separated')
-  else if (isShort && value.split(/,(?=https?:\/\/)/).every(isCompleteAddress))
-    spans = searchAddressList(value, (address) => findSingleAddressSecrets(address, { isWeb: false }))
-  else spans = [createPasswordSpan(0, value.length)]
-  return shiftSpans(spans, text.length - text.trimStart().length)
+/** Searches each URL of a list such as `https://a,https://b`, and returns the positions in the whole list. */
+export function searchEachListedUrl(list: string, findSecrets: FindSecrets): SecretSpan[] {
+  const separatorLength = 1
+  let nextStart = 0
+  return list.split(listSeparatorPattern).flatMap((url) => {
+    const start = nextStart
+    nextStart += url.length + separatorLength
+    return shiftSpans(findSecrets(url), start)
+  })
+}
+
+/** Parses what follows the scheme and the login of a URL. Returns null if that part is malformed. */
+export function parseUrlHostsAndPath(
+  url: string,
+): { readonly hosts: string; readonly hasPath: boolean } | null {
+  const hostsStart = Math.max(readUrlScheme(url).length, url.lastIndexOf('@') + 1)
+  const groups = hostsAndPathPattern.exec(maskVariables(url).slice(hostsStart))?.groups
+  if (!groups) return null
+  return { hosts: groups['hosts'] ?? '', hasPath: groups['path'] !== undefined }
+}
+
+/**
+ * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
+ * a match.
+ */
+function searchEachMatch(text: string, pattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
+  return [...maskVariables(text).matchAll(pattern)].flatMap((match) => {
+    const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
+    return shiftSpans(findSecrets(unmaskedMatch), match.index)
+  })
+}
+
+function searchBetweenQuotes(quotedText: string): SecretSpan[] {
+  return shiftSpans(findAddressSecretsInValue(quotedText.slice(1, -1)), 1)
+}
+
+/** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
+function searchInAllFormats(text: string): SecretSpan[] {
+  const urlSpans = leadingSchemeOrUserPattern.test(text)
+    ? searchEachListedUrl(text, (url) =>
+        hasLoginOrPasswordParameter(url) ? findSingleAddressSecrets(url) : [],
+      )
+    : []
+  return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
+}
+
+function hasLoginOrPasswordParameter(url: string): boolean {
+  const hasLogin = url.includes('@') && parseUrlHostsAndPath(url) !== null
+  return hasLogin || (readUrlScheme(url) !== '' && passwordParameterPattern.test(url))
+}
+
+function findUnusualLoginSecrets(text: string): SecretSpan[] {
+  const spans: SecretSpan[] = []
+  for (const pattern of unusualLoginPatterns) {
+    const match = pattern.exec(text)
+    if (!match) continue
+    const { secret = '' } = match.groups ?? {}
+    const end = match[0].length
+    if (couldBeLiteralSecret(secret)) spans.push(createPasswordSpan(end - secret.length, end))
+  }
+  return spans
+}
+
+/** Searches a word in which other characters may precede the URL, login or connection string. */
+function searchWord(word: string): SecretSpan[] {
+  if (word.includes('://')) return searchEachListedUrl(word, searchFromScheme)
+  const mayHaveLogin = word.includes('@')
+  const mayHaveUnusualLogin = /[:@%]/.test(word)
+  const mayHaveConnectionString = word.includes(';')
+  const loginSpans = mayHaveLogin
+    ? searchFromFirstMatch(word, startPatterns.user, findSingleAddressSecrets)
+    : []
+  const unusualLoginSpans = mayHaveUnusualLogin
+    ? searchFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets)
+    : []
+  const connectionStringSpans = mayHaveConnectionString
+    ? searchFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets)
+    : []
+  return [...loginSpans, ...unusualLoginSpans, ...connectionStringSpans]
+}
+
+function searchFromScheme(text: string): SecretSpan[] {
+  return searchFromFirstMatch(text, startPatterns.scheme, (url) => [
+    ...findSingleAddressSecrets(url),
+    ...findConnectionStringSecrets(url),
+  ])
+}
+
+/**
+ * Searches from the first match to the end of the text. If the match is within single quotes, the search ends
+ * at the last quote.
+ */
+function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
+  const start = maskVariables(text).search(startPattern)
+  if (start < 0) return []
+  const lastQuoteIndex = text.lastIndexOf("'")
+  const isWithinQuotes = text.slice(0, start).includes("'") && lastQuoteIndex > start
+  const end = isWithinQuotes ? lastQuoteIndex : text.length
+  return shiftSpans(findSecrets(text.slice(start, end)), start)
 }

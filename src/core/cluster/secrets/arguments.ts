@@ -1,37 +1,52 @@
-import { isDataSource, findDataSourceSecrets } from './addresses.ts'
+import { isDataSource, findDataSourceSecrets } from './data-sources.ts'
 import { isFilePath, isSmallNumberOrDuration, isSecretGivenItsName, couldBeLiteralSecret } from './names.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds secrets in the items of a list of command-line arguments, such as `--password=abc`, so that they can
 // be redacted. A `SecretSpan` is the position of one secret in the text.
 
-const spanToEnd = (start: number, text: string): SecretSpan[] => [{ start, end: text.length, reason: 'flag' }]
+/** Matches the keys of the lists that hold arguments, such as `args`, `extraArgs` and `command`. */
+const argumentListKeyPattern = /args$|^command$/i
+/** Matches `--password=` in `--password=abc`. */
+const flagPrefixPattern = /^--?(?<flag>[\w.-]+)=/
 
-/** Matches `root:` in `--user root:abc`, but not a pair of numeric IDs or a subject of Kubernetes. */
-const userPrefixPattern = /^(?!(?:system|kube|oidc|arn):|\d+:\d+$)[\w.-]+:/
+/** Matches `root:` in `root:abc`. */
+const userPrefixPattern = /^[\w.-]+:/
+/**
+ * Matches user names that contain a colon themselves, such as `system:admin`, `oidc:jane` or the ARN of an
+ * AWS user.
+ */
+const prefixedUserNamePattern = /^(?:system|kube|oidc|arn):/
+/** Matches `1000:1000`. */
+const userAndGroupIdPattern = /^\d+:\d+$/
 
-function findLoginSecret(text: string): SecretSpan[] {
-  const start = userPrefixPattern.exec(text)?.[0].length
-  return start !== undefined && couldBeLiteralSecret(text.slice(start)) ? spanToEnd(start, text) : []
+/**
+ * Finds the secrets in an argument such as `--password=abc`, and in a login such as `root:abc` that follows
+ * `--user`. The values of other separate flags, as in `['--password', 'abc']`, are left to the caller.
+ * @param keyOrFlagName the flag in the item before the argument, if there is one, or else the key of the list
+ */
+export function findArgumentSecrets(keyOrFlagName: string, argument: string): readonly SecretSpan[] {
+  if (keyOrFlagName === 'user') return findLoginSecrets(argument)
+  if (!argumentListKeyPattern.test(keyOrFlagName)) return []
+  const prefixMatch = flagPrefixPattern.exec(argument)
+  if (!prefixMatch) return []
+  const { flag = '' } = prefixMatch.groups ?? {}
+  const valueStart = prefixMatch[0].length
+  return shiftSpans(findFlagValueSecrets(flag, argument.slice(valueStart)), valueStart)
 }
 
 function findFlagValueSecrets(flag: string, value: string): readonly SecretSpan[] {
-  if (flag === 'user') return findLoginSecret(value)
-  if (isSecretGivenItsName(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value))
-    return spanToEnd(0, value)
+  if (flag === 'user') return findLoginSecrets(value)
+  const isWholeValueSecret =
+    isSecretGivenItsName(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value)
+  if (isWholeValueSecret) return [{ start: 0, end: value.length, reason: 'flag' }]
   return isDataSource(flag, value) ? findDataSourceSecrets(value) : []
 }
 
-/**
- * Finds the secrets in one argument. `parentName` is the key of the list, or the flag in the item before this
- * one.
- */
-export function findArgumentSecrets(parentName: string, text: string): readonly SecretSpan[] {
-  if (parentName === 'user') return findLoginSecret(text)
-  // Only lists such as `args`, `extraArgs` and `command` hold arguments.
-  if (!/args$|^command$/i.test(parentName)) return []
-  // For `--password=abc`, the prefix is `--password=`, and the flag `password`.
-  const [prefix, flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? []
-  if (prefix === undefined) return []
-  return shiftSpans(findFlagValueSecrets(flag, text.slice(prefix.length)), prefix.length)
+/** Finds the password in `user:password`. */
+function findLoginSecrets(login: string): SecretSpan[] {
+  if (prefixedUserNamePattern.test(login) || userAndGroupIdPattern.test(login)) return []
+  const passwordStart = userPrefixPattern.exec(login)?.[0].length
+  if (passwordStart === undefined || !couldBeLiteralSecret(login.slice(passwordStart))) return []
+  return [{ start: passwordStart, end: login.length, reason: 'flag' }]
 }

@@ -20,32 +20,13 @@ import type { SecretSpan } from './spans.ts'
  */
 const maxHarmlessValueLength = 500
 
-export function findAssignedSecrets(text: string): SecretSpan[] {
-  const spans: SecretSpan[] = []
-  let lastSecretEnd = 0
-  for (const nameMatch of text.matchAll(namePattern)) {
-    if (nameMatch.index < lastSecretEnd) continue
-    const { dashes, name = '', separator = '' } = nameMatch.groups ?? {}
-    if (!mayNameSecret(name)) continue
-    const matchStart = nameMatch.index + nameMatch[0].length
-    const value = readValue(text, matchStart)
-    if (!value) continue
-    const isFlag = dashes !== undefined
-    const isTooLong = value.matchEnd - matchStart >= maxHarmlessValueLength
-    if (!isTooLong && !assignsSecret({ name, isFlag, separator, value })) continue
-    spans.push({ start: value.start, end: value.end, reason: isFlag ? 'flag' : 'name says secret' })
-    lastSecretEnd = value.matchEnd
-  }
-  return spans
-}
+/**
+ * Matches the names whose value can be a login with a password: `auth` in a Docker config, and
+ * `ETCDCTL_USER=root:abc`.
+ */
+const loginNamePattern = /^auth$|[-_]user$/i
 
-const mayNameSecret = (name: string): boolean =>
-  /^auth$|[-_]user$/i.test(name) || doesNameSuggestSecret(name) || mayNameHoldGeneratedKey(name)
-
-const joinSources = (parts: readonly RegExp[], separator: string): string =>
-  parts.map(({ source }) => source).join(separator)
-
-const separatorPatterns = {
+const separatorPattern = matchAnyPattern({
   /** The operators `==`, `=~` and `=>` assign nothing. */
   equalsSign: / {0,20}=(?![=~>]) ?/,
   /** The colon of `https://` assigns nothing. */
@@ -53,17 +34,27 @@ const separatorPatterns = {
   verb: / (?:is|was):? /,
   /** A command may continue on the next line, after a backslash. */
   spaces: / +(?:\\\n *)?/,
-}
-const nameParts = {
-  wordStart: /(?<![\w.-])/,
-  name: /(?<dashes>--?)?(?<name>[a-z_][\w.-]*)/,
-  closingQuoteOrBold: /(?:\\{0,3}["'`]|\*\*)?/,
-  separator: new RegExp(`(?<separator>${joinSources(Object.values(separatorPatterns), '|')})`),
-}
-const namePattern = new RegExp(joinSources(Object.values(nameParts), ''), 'gi')
+})
+/** Matches `token` and `--token` at the start of a word. */
+const namePattern = /(?<![\w.-])(?<dashes>--?)?(?<name>[a-z_][\w.-]*)/
+/**
+ * Matches what may close a name: a quote, which nested JSON escapes with backslashes, or the `**` of bold
+ * Markdown.
+ */
+const closingMarkPattern = /(?:\\{0,3}["'`]|\*\*)?/
+/** Matches everything before the value: `--token `, `TOKEN=`, `token": `. */
+const nameAndSeparatorPattern = new RegExp(
+  `${namePattern.source}${closingMarkPattern.source}(?<separator>${separatorPattern.source})`,
+  'gi',
+)
 
-/** The first form that matches wins. None of them includes the closing quote. */
-const valueForms = {
+/**
+ * Matches what ends an unquoted value, besides a space: the next parameter (`&user=`), `\n`, `\"`, or a
+ * closing quote.
+ */
+const wordEndPattern = /[&;,][\w.-]{1,60}=|\\[n"]|["'`](?!\w)/
+/** No match includes the closing quote. The limit of 9000 characters only bounds the work on huge texts. */
+const anyValuePattern = matchAnyPattern({
   /** JSON inside a JSON string: `\"abc\"`. */
   escapedQuotes: /(?<escapedQuote>\\{1,3}")(?<inEscapedQuotes>.*?)(?=\k<escapedQuote>|$)/,
   doubleQuotes: /"(?<inDoubleQuotes>(?:[^"\\\n]|\\.){0,9000})/,
@@ -73,10 +64,30 @@ const valueForms = {
   template: /\$?\{\{[^\n}]*\}*/,
   /** `<your token>` */
   placeholder: /<[a-z _-]{1,60}>/,
-  /** It ends at a space, the next parameter (`&user=`), an escaped line break, or a closing quote. */
-  word: /(?:(?![&;,][\w.-]{1,60}=|\\[n"]|["'`](?!\w))\S){1,9000}/,
+  word: new RegExp(String.raw`(?:(?!${wordEndPattern.source})\S){1,9000}`),
+})
+const stickyValuePattern = new RegExp(anyValuePattern, 'imy')
+
+/**
+ * Matches what follows the last value of an entry: a comma, a closing brace, a comment or the end of the
+ * line.
+ */
+const entryEndPattern = /^(?:[,}]|\s*(?:[\n#]|$))/
+/** How many characters after a value are tested against `entryEndPattern`. */
+const entryEndLookaheadLength = 20
+
+const commonWordPattern =
+  /^(?:is|are|was|the|a|an|to|of|for|from|in|or|and|not|must|can|has|with|flag|string)$/i
+
+/** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
+const syntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
+
+interface Assignment {
+  readonly name: string
+  readonly isFlag: boolean
+  readonly separator: string
+  readonly value: AssignedValue
 }
-const valuePattern = new RegExp(joinSources(Object.values(valueForms), '|'), 'imy')
 
 interface AssignedValue {
   /** The value without quotes or punctuation. `start` and `end` are its position. */
@@ -90,18 +101,45 @@ interface AssignedValue {
   readonly endsEntry: boolean
 }
 
+export function findAssignedSecrets(text: string): SecretSpan[] {
+  const spans: SecretSpan[] = []
+  let lastSecretEnd = 0
+  for (const nameMatch of text.matchAll(nameAndSeparatorPattern)) {
+    if (nameMatch.index < lastSecretEnd) continue
+    const { dashes, name = '', separator = '' } = nameMatch.groups ?? {}
+    const isNameSuspicious =
+      loginNamePattern.test(name) || doesNameSuggestSecret(name) || mayNameHoldGeneratedKey(name)
+    if (!isNameSuspicious) continue
+    const valueStart = nameMatch.index + nameMatch[0].length
+    const value = readValue(text, valueStart)
+    if (!value) continue
+    const isFlag = dashes !== undefined
+    const isTooLong = value.matchEnd - valueStart >= maxHarmlessValueLength
+    if (!isTooLong && !assignsSecret({ name, isFlag, separator, value })) continue
+    spans.push({ start: value.start, end: value.end, reason: isFlag ? 'flag' : 'name says secret' })
+    lastSecretEnd = value.matchEnd
+  }
+  return spans
+}
+
+/** Combines patterns into alternatives, of which the first that matches wins. The keys only describe them. */
+function matchAnyPattern(patterns: Readonly<Record<string, RegExp>>): RegExp {
+  const sources = Object.values(patterns).map(({ source }) => source)
+  return new RegExp(sources.join('|'))
+}
+
 function readValue(text: string, offset: number): AssignedValue | null {
-  valuePattern.lastIndex = offset
-  const match = valuePattern.exec(text)
+  stickyValuePattern.lastIndex = offset
+  const match = stickyValuePattern.exec(text)
   if (!match) return null
-  const matchEnd = valuePattern.lastIndex
+  const matchEnd = stickyValuePattern.lastIndex
   const { inEscapedQuotes, inDoubleQuotes, inSingleQuotes, inBackticks } = match.groups ?? {}
   const quotedContent = inEscapedQuotes ?? inDoubleQuotes ?? inSingleQuotes ?? inBackticks
   const isQuoted = quotedContent !== undefined
   const content = isQuoted ? quotedContent : trimPunctuation(match[0])
   const start = isQuoted ? matchEnd - content.length : offset
   const end = start + content.length
-  const endsEntry = /^(?:[,}]|\s*(?:[\n#]|$))/.test(text.slice(end, end + 20))
+  const endsEntry = entryEndPattern.test(text.slice(end, end + entryEndLookaheadLength))
   return { content, start, end, matchEnd, isQuoted, endsEntry }
 }
 
@@ -114,17 +152,10 @@ function trimPunctuation(word: string): string {
   return word.slice(0, end)
 }
 
-interface Assignment {
-  readonly name: string
-  readonly isFlag: boolean
-  readonly separator: string
-  readonly value: AssignedValue
-}
-
-const commonWordPattern =
-  /^(?:is|are|was|the|a|an|to|of|for|from|in|or|and|not|must|can|has|with|flag|string)$/i
-
-/** The weaker the separator ties the value to the name, the more the value must look like a secret. */
+/**
+ * Whether the value is a secret. `token=abc` is clearly an assignment, but `token abc` may be prose, so its
+ * value must also look like a secret.
+ */
 function assignsSecret(assignment: Assignment): boolean {
   const { name, isFlag, separator, value } = assignment
   if (isHarmlessValue(name, value.content)) return false
@@ -136,9 +167,6 @@ function assignsSecret(assignment: Assignment): boolean {
     return value.isQuoted || value.endsEntry || looksLikeRandomPassword(value.content)
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
-
-/** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
-const syntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
 
 function isHarmlessValue(name: string, content: string): boolean {
   if (syntaxPattern.test(content) || !isSecretGivenItsName(name, content) || isFilePath(content)) return true
@@ -162,8 +190,8 @@ function hasSecretAfterSpace({ name, separator, value }: Assignment): boolean {
   if (isConfigurationLine && looksLikeEncodedBytes(content)) return true
   if (!doesNameSuggestPassword(name) && mentionsObject(name, content)) return false
   const endsInSecretWord = /(?:password|passwd|passphrase|requirepass|token|key)$/i.test(name)
-  const isPairPathOrVersion = /[=/]|^v\d/.test(content)
-  return endsInSecretWord && !isPairPathOrVersion && looksLikeRandomPassword(content)
+  const isAssignmentOrPathOrVersion = /[=/]|^v\d/.test(content)
+  return endsInSecretWord && !isAssignmentOrPathOrVersion && looksLikeRandomPassword(content)
 }
 
 /** Log messages often mention a Secret or token by its object name, which is not a secret. */

@@ -107,7 +107,10 @@ test.each<[string, Json]>([
   ['exportKubeConfig.server', 'https://team-a.example.com:443'],
 ])('%s stays', (path, value) => {
   const overrides = valuesAt(path, value)
-  expect(split(overrides)).toMatchObject({ safe: { overrides }, freeText: [], missing: [] })
+  const parts = split(overrides)
+  expect(parts.safe).toMatchObject({ overrides })
+  expect(parts.freeText).toEqual([])
+  expect(parts.missing).toEqual([])
 })
 
 test.each<[string, Json]>([
@@ -130,7 +133,9 @@ test('text of a starting point stays until the user changes it', () => {
   const text =
     'controlPlane:\n  statefulSet:\n    env:\n      # Less garbage\n      - {name: GOGC, value: "200"}\n'
   const rest = { text, start: { presetId: 'large', presetOptions: [], text } }
-  expect(split(env('200'), rest)).toMatchObject({ safe: { overrides: env('200') }, freeText: [] })
+  const parts = split(env('200'), rest)
+  expect(parts.safe).toMatchObject({ overrides: env('200') })
+  expect(parts.freeText).toEqual([])
   expect(split(env('2001'), rest).safe.overrides).toEqual({})
 })
 
@@ -164,11 +169,10 @@ test('names outside the values stay if they are valid, and are listed as free te
   const previous = { chart: '0.36', values: {}, installer }
   const cluster = { ...defaultConfig.cluster, kubeVersion: '1.34', previous }
   const config = { ...defaultConfig, cluster, release: { name: 'shop', namespace: 'team', isUpgrade: true } }
-  expect(splitOffFreeText(config)).toEqual({
-    safe: { ...config, start: emptyStartingPoint },
-    freeText: [],
-    missing: [],
-  })
+  const parts = splitOffFreeText(config)
+  expect(parts.safe).toEqual({ ...config, start: emptyStartingPoint })
+  expect(parts.freeText).toEqual([])
+  expect(parts.missing).toEqual([])
   expect(
     splitOffFreeText({ ...config, cluster: { ...cluster, kubeVersion: 'v1.34.10-A:b' } }).safe.cluster
       .kubeVersion,

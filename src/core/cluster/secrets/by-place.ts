@@ -6,9 +6,8 @@ import { hasNamedKeys, getItemPlace, getKeyPlace, type KnownPlace, getRootPlace 
 import { isSafeName, isValueSafeInPlace } from './safe-values.ts'
 
 // The wizard keeps the config in the browser's address bar, where no secret may appear. This file separates
-// the values that are certainly safe from "free text", which could be a secret. It judges by the setting that
-// holds a value (its "place" in the chart's schema), not by how the value looks. Start reading at
-// `splitOffFreeText`.
+// the values that are certainly safe from the text that could be a secret. It judges by the setting that
+// holds a value (its "place" in the chart's schema), not by how the value looks.
 
 /** Text in a setting or field that could hold a secret. */
 export interface FreeText {
@@ -21,171 +20,91 @@ export interface FreeText {
 }
 
 export interface SplitConfig {
-  /** The config reduced to the values that cannot be secrets, judged by the setting that holds them. */
+  /** The config reduced to the values that cannot be secrets. */
   readonly safe: Config
   readonly freeText: readonly FreeText[]
   /**
-   * The settings that `safe` lacks in whole or in part, as dotted paths without user-chosen keys. An unknown
-   * setting gives `''`.
+   * The settings that the safe config lacks in whole or in part, as dotted paths without user-chosen keys. An
+   * unknown setting gives `''`.
    */
   readonly missing: readonly string[]
 }
 
-interface WalkState {
-  /**
-   * The signatures (`toSignature`) of the keys and values that the wizard itself wrote, which are therefore
-   * safe.
-   */
+/** Each `filter…` function returns the safe part of its input, and records the rest here. */
+interface FilterState {
+  /** The signatures of the keys and values in the wizard's starting point, which are safe. */
   readonly wizardSignatures: ReadonlySet<string>
-  readonly freeText: FreeText[]
-  readonly missing: Set<string>
+  readonly possibleSecrets: FreeText[]
+  readonly omittedSettings: Set<string>
 }
 
-interface Position {
+/**
+ * Describes a value that the filter visits. The examples are for the name of the first environment variable.
+ */
+interface ValueContext {
+  /** For example, `controlPlane.statefulSet.env.0.name`. */
   readonly path: Path
-  /** The path without list indices. */
-  readonly keys: Path
-  /** Null if neither the schema nor Kubernetes knows this position. */
+  /** For example, `controlPlane.statefulSet.env.name`. */
+  readonly pathWithoutIndices: Path
+  /** What the chart's schema or Kubernetes says about this path. It is null if neither knows the path. */
   readonly place: KnownPlace | null
-  /** The nearest setting of the schema, outside any list. */
-  readonly setting: string
+  /** The setting to report if the value is omitted, such as `controlPlane.statefulSet.env`. */
+  readonly settingName: string
   /**
-   * Whether `setting` stays the same further down, because the walk has entered a list or a user-chosen key.
+   * Whether the path has entered a list or a key that the schema does not name. `settingName` then stays as
+   * it is.
    */
-  readonly isSettingFinal: boolean
+  readonly isInsideSetting: boolean
 }
 
-/** A text that identifies a position in the values, or a value at that position. */
-const toSignature = (keys: Path, value?: Json): string => JSON.stringify([keys, value])
-
-function* listSignatures(value: Json, keys: Path): Generator<string> {
-  yield toSignature(keys)
-  if (Array.isArray(value)) for (const item of value as JsonArray) yield* listSignatures(item, keys)
-  else if (isObject(value))
-    for (const [key, child] of Object.entries(value)) yield* listSignatures(child, [...keys, key])
-  else yield toSignature(keys, value)
-}
-
-function descend(position: Position, key: string): Position {
-  const place = position.place && getKeyPlace(position.place, key)
-  const keys = [...position.keys, key]
-  // `below` has the keys that the schema allows here; `*` stands there for any key that the user chooses.
-  const isKnownKey =
-    !position.isSettingFinal && key !== '*' && position.place?.node?.children.has(key) === true
-  const isUnknown = !position.isSettingFinal && position.place !== null && hasNamedKeys(position.place)
-  let { setting } = position
-  if (isKnownKey) setting = keys.join('.')
-  else if (isUnknown) setting = ''
-  return { path: [...position.path, key], keys, place, setting, isSettingFinal: !isKnownKey }
-}
+const unknownSettingName = ''
+/** In the schema, this key stands for any key that the user chooses. */
+const wildcardKey = '*'
+/** Matches `v1.35.2` in `v1.35.2-eks-abc`. */
+const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
 
 /**
- * The safe part of a value; undefined if it has none. A list is kept whole or not at all, because a partial
- * item would change its meaning.
- */
-function keepSafePart(value: Json, position: Position, walk: WalkState): Json | undefined {
-  const freeTextCount = walk.freeText.length
-  if (Array.isArray(value) && value.length > 0) {
-    const place = position.place && getItemPlace(position.place)
-    for (const [index, item] of (value as JsonArray).entries())
-      keepSafePart(
-        item,
-        { ...position, path: [...position.path, String(index)], place, isSettingFinal: true },
-        walk,
-      )
-    return walk.freeText.length === freeTextCount ? value : undefined
-  }
-  if (isObject(value) && Object.keys(value).length > 0) {
-    const safeEntries = Object.entries(value).flatMap(([key, child]) => {
-      const safe = keepSafePart(child, descend(position, key), walk)
-      return safe === undefined ? [] : [[key, safe] as const]
-    })
-    return safeEntries.length > 0 ? Object.fromEntries(safeEntries) : undefined
-  }
-  if (isSafe(value, position, walk)) return value
-  walk.freeText.push({ path: position.path, text: typeof value === 'string' ? value : JSON.stringify(value) })
-  walk.missing.add(position.setting)
-  return undefined
-}
-
-function isSafe(value: Json, { keys, place }: Position, { wizardSignatures }: WalkState): boolean {
-  if (typeof value !== 'string' && typeof value !== 'number')
-    return (place !== null && place.isUserKey !== true) || wizardSignatures.has(toSignature(keys))
-  return (
-    (place !== null && isValueSafeInPlace(place, value)) || wizardSignatures.has(toSignature(keys, value))
-  )
-}
-
-function keepValues(values: JsonObject, path: Path, walk: WalkState): JsonObject {
-  const safeValues = keepSafePart(
-    values,
-    { path, keys: [], place: getRootPlace(), setting: '', isSettingFinal: false },
-    walk,
-  )
-  return isObject(safeValues) ? safeValues : {}
-}
-
-function keepName(name: string, path: Path, fallback: string, { freeText }: WalkState): string {
-  if (name === '' || isSafeName(name)) return name
-  freeText.push({ path, text: name })
-  return fallback
-}
-
-/**
- * The safe part of the running release. The user's own file is never put into a link, so it is dropped and
- * not listed as free text.
- */
-function keepPrevious(previousRelease: RunningReleaseState, walk: WalkState): RunningReleaseState {
-  const { file: _, label: __, installer, ...previous } = previousRelease
-  const path = ['cluster', 'previous']
-  const values = keepValues(previous.values, [...path, 'values'], { ...walk, missing: new Set() })
-  const names = installer
-    ? [
-        installer.name,
-        installer.namespace,
-        installer.storageNamespace ?? '',
-        installer.wrapper ?? '',
-        ...(installer.owners ?? []).flatMap(({ name, namespace }) => [name, namespace]),
-      ]
-    : []
-  const areNamesSafe = names.every((name) => keepName(name, [...path, 'installer'], '', walk) === name)
-  return { ...previous, values, ...(installer && areNamesSafe && { installer }) }
-}
-
-function keepKubeVersion(version: string | null, { freeText }: WalkState): string | null {
-  if (version === null) return null
-  // Only the numbers are kept: `v1.35.2` of `v1.35.2-eks-abc`.
-  const [numbers = null] = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/.exec(version) ?? []
-  if (numbers === null) freeText.push({ path: ['cluster', 'kubeVersion'], text: version })
-  return numbers
-}
-
-/**
- * Splits a config into the values that cannot be secrets and the free text that could be. The setting that
- * holds a value decides: switches, numbers, choices, quantities, object names, hosts, images and labels are
- * safe, and so is text that the wizard wrote. A value that merely looks harmless, such as a number in an
- * environment variable, is not.
+ * Splits a config into the values that cannot be secrets and the text that could be. The setting that holds a
+ * value decides: switches, numbers, choices, quantities, object names, hosts, images and labels are safe, and
+ * so is text that the wizard wrote. A value that merely looks harmless, such as a number in an environment
+ * variable, is not.
  */
 export function splitOffFreeText(config: Config): SplitConfig {
-  const { release, cluster, start, invalidText } = config
-  // A value is safe if the wizard's preset has the same one at the same position.
-  const presetText = start.presetId !== null || start.presetOptions.length > 0 ? start.text : ''
-  const presetValues = readValues(presetText)
-  const wizardSignatures = new Set(listSignatures(presetValues.ok ? presetValues.values : {}, []))
-  const walk: WalkState = { wizardSignatures, freeText: [], missing: new Set() }
-  const safe: Config = {
+  const startingPoint = config.start
+  const isWrittenByWizard = startingPoint.presetId !== null || startingPoint.presetOptions.length > 0
+  const wizardText = isWrittenByWizard ? startingPoint.text : ''
+  const wizardValues = readValues(wizardText)
+  const state: FilterState = {
+    wizardSignatures: new Set(listSignatures(wizardValues.ok ? wizardValues.values : {}, [])),
+    possibleSecrets: [],
+    omittedSettings: new Set(),
+  }
+  const safeConfig = filterConfig(config, state)
+  return {
+    safe: safeConfig,
+    freeText: [...state.possibleSecrets, ...listTextsOutsideValues(config, wizardText)],
+    missing: [...state.omittedSettings],
+  }
+}
+
+function filterConfig(config: Config, state: FilterState): Config {
+  const { release, cluster } = config
+  return {
     chart: config.chart,
-    overrides: keepValues(config.overrides, [], walk),
+    overrides: filterValues(config.overrides, [], state),
     release: {
-      name: keepName(release.name, ['release', 'name'], defaultConfig.release.name, walk),
-      namespace: keepName(release.namespace, ['release', 'namespace'], defaultConfig.release.namespace, walk),
+      name: filterName(release.name, ['release', 'name'], state) ?? defaultConfig.release.name,
+      namespace:
+        filterName(release.namespace, ['release', 'namespace'], state) ?? defaultConfig.release.namespace,
       isUpgrade: release.isUpgrade,
     },
     cluster: {
       ...cluster,
-      kubeVersion: keepKubeVersion(cluster.kubeVersion, walk),
-      previous: cluster.previous && keepPrevious(cluster.previous, walk),
+      kubeVersion: filterKubeVersion(cluster.kubeVersion, state),
+      previous: cluster.previous && filterRunningRelease(cluster.previous, state),
     },
+    // The remaining fields are emptied. Of an accepted finding, only the ID is kept, without the user's
+    // reason.
     host: null,
     text: '',
     invalidText: null,
@@ -194,15 +113,151 @@ export function splitOffFreeText(config: Config): SplitConfig {
     aside: [],
     start: emptyStartingPoint,
   }
-  const otherFreeText = [
-    ...findSettingComments(config.text, presetText).map(({ path, text }) => ({
-      path: ['comments', ...(path ?? [])],
-      text,
-    })),
-    ...Object.entries(config.mutes).map(([rule, text]) => ({ path: ['mutes', rule], text })),
-    // `unread` stands for `invalidText`. URLs store this name in their list of missing parts, so it must not
-    // change.
-    { path: ['unread'], text: invalidText ?? '' },
-  ].filter(({ text }) => text !== '')
-  return { safe, freeText: [...walk.freeText, ...otherFreeText], missing: [...walk.missing] }
+}
+
+/** Lists the user's comments, the reasons for accepted findings, and the YAML that could not be parsed. */
+function listTextsOutsideValues(config: Config, wizardText: string): readonly FreeText[] {
+  const comments = findSettingComments(config.text, wizardText).map(({ path, text }) => ({
+    path: ['comments', ...(path ?? [])],
+    text,
+  }))
+  const acceptanceReasons = Object.entries(config.mutes).map(([rule, text]) => ({
+    path: ['mutes', rule],
+    text,
+  }))
+  // URLs store the name `unread` in their list of missing parts, so it must not change.
+  const invalidYaml = { path: ['unread'], text: config.invalidText ?? '' }
+  return [...comments, ...acceptanceReasons, invalidYaml].filter(({ text }) => text !== '')
+}
+
+function filterRunningRelease(runningRelease: RunningReleaseState, state: FilterState): RunningReleaseState {
+  // The user's own file is never put into a link, so it is dropped without being recorded.
+  const { file: _file, label: _label, installer, ...otherFields } = runningRelease
+  const path = ['cluster', 'previous']
+  // Only the omitted settings of the overrides are reported, so those of the running release are discarded.
+  const values = filterValues(otherFields.values, [...path, 'values'], {
+    ...state,
+    omittedSettings: new Set(),
+  })
+  if (!installer) return { ...otherFields, values }
+  const installerNames = [
+    installer.name,
+    installer.namespace,
+    installer.storageNamespace ?? '',
+    installer.wrapper ?? '',
+    ...(installer.owners ?? []).flatMap(({ name, namespace }) => [name, namespace]),
+  ]
+  const hasUnsafeName = installerNames.some(
+    (name) => filterName(name, [...path, 'installer'], state) === null,
+  )
+  return hasUnsafeName ? { ...otherFields, values } : { ...otherFields, values, installer }
+}
+
+function filterName(name: string, path: Path, state: FilterState): string | null {
+  if (name === '' || isSafeName(name)) return name
+  state.possibleSecrets.push({ path, text: name })
+  return null
+}
+
+function filterKubeVersion(version: string | null, state: FilterState): string | null {
+  if (version === null) return null
+  const match = versionNumbersPattern.exec(version)
+  if (match) return match[0]
+  state.possibleSecrets.push({ path: ['cluster', 'kubeVersion'], text: version })
+  return null
+}
+
+function filterValues(values: JsonObject, path: Path, state: FilterState): JsonObject {
+  const rootContext: ValueContext = {
+    path,
+    pathWithoutIndices: [],
+    place: getRootPlace(),
+    settingName: unknownSettingName,
+    isInsideSetting: false,
+  }
+  const safeValues = filterJson(values, rootContext, state)
+  return isObject(safeValues) ? safeValues : {}
+}
+
+/** Returns undefined if no part of the value is safe. */
+function filterJson(value: Json, context: ValueContext, state: FilterState): Json | undefined {
+  if (Array.isArray(value) && value.length > 0) return filterList(value as JsonArray, context, state)
+  if (isObject(value) && Object.keys(value).length > 0) return filterMap(value, context, state)
+  if (isSafeLeaf(value, context, state)) return value
+  state.possibleSecrets.push({
+    path: context.path,
+    text: typeof value === 'string' ? value : JSON.stringify(value),
+  })
+  state.omittedSettings.add(context.settingName)
+  return undefined
+}
+
+/** A list is kept whole or not at all, because a partial item would change its meaning. */
+function filterList(list: JsonArray, context: ValueContext, state: FilterState): Json | undefined {
+  const secretCountBefore = state.possibleSecrets.length
+  const place = context.place && getItemPlace(context.place)
+  for (const [index, item] of list.entries()) {
+    const itemContext = { ...context, path: [...context.path, String(index)], place, isInsideSetting: true }
+    // The item is only filtered to record its possible secrets.
+    filterJson(item, itemContext, state)
+  }
+  const hasPossibleSecret = state.possibleSecrets.length > secretCountBefore
+  return hasPossibleSecret ? undefined : list
+}
+
+function filterMap(map: JsonObject, context: ValueContext, state: FilterState): Json | undefined {
+  const safeEntries: [string, Json][] = []
+  for (const [key, child] of Object.entries(map)) {
+    const safeChild = filterJson(child, buildChildContext(context, key), state)
+    if (safeChild !== undefined) safeEntries.push([key, safeChild])
+  }
+  return safeEntries.length > 0 ? Object.fromEntries(safeEntries) : undefined
+}
+
+function buildChildContext(parent: ValueContext, key: string): ValueContext {
+  const pathWithoutIndices = [...parent.pathWithoutIndices, key]
+  const child: ValueContext = {
+    path: [...parent.path, key],
+    pathWithoutIndices,
+    place: parent.place && getKeyPlace(parent.place, key),
+    settingName: parent.settingName,
+    isInsideSetting: true,
+  }
+  if (parent.isInsideSetting || parent.place === null) return child
+  const isKeyInSchema = key !== wildcardKey && parent.place.node?.children.has(key) === true
+  if (isKeyInSchema) return { ...child, settingName: pathWithoutIndices.join('.'), isInsideSetting: false }
+  const isUnknownSetting = hasNamedKeys(parent.place)
+  return isUnknownSetting ? { ...child, settingName: unknownSettingName } : child
+}
+
+function isSafeLeaf(
+  value: Json,
+  { pathWithoutIndices, place }: ValueContext,
+  { wizardSignatures }: FilterState,
+): boolean {
+  if (typeof value === 'string' || typeof value === 'number') {
+    const isSafeBySchema = place !== null && isValueSafeInPlace(place, value)
+    return isSafeBySchema || wizardSignatures.has(toSignature(pathWithoutIndices, value))
+  }
+  // A boolean, null, or an empty list or map is no secret, but a key that the user chose for it could be one.
+  const isKeyKnown = place !== null && place.isUserKey !== true
+  return isKeyKnown || wizardSignatures.has(toSignature(pathWithoutIndices))
+}
+
+/** Yields the signature of every path within a value, and of every scalar together with its path. */
+function* listSignatures(value: Json, pathWithoutIndices: Path): Generator<string> {
+  yield toSignature(pathWithoutIndices)
+  if (Array.isArray(value)) {
+    for (const item of value as JsonArray) yield* listSignatures(item, pathWithoutIndices)
+  } else if (isObject(value)) {
+    for (const [key, child] of Object.entries(value))
+      yield* listSignatures(child, [...pathWithoutIndices, key])
+  } else {
+    yield toSignature(pathWithoutIndices, value)
+  }
+}
+
+/** Returns a text that identifies a path, or a value at that path. */
+function toSignature(pathWithoutIndices: Path, value?: Json): string {
+  return JSON.stringify([pathWithoutIndices, value])
 }

@@ -1,84 +1,101 @@
-// The patterns ("forms") of values that cannot be secrets, such as a host name, an image or a quantity. Only
-// values that match the form of their setting are stored in the browser's address bar. That happens while the
-// user types, so a form must also reject the beginning of a login: `admin:1234` is not a host with a port,
+// The patterns of values that cannot be secrets, such as a host name, an image or a quantity. Only values
+// that match the pattern of their setting are stored in the browser's address bar. That happens while the
+// user types, so a pattern must also reject the beginning of a login: `admin:1234` is not a host with a port,
 // and `admin:hunter2` is not an image.
 
-const matchWhole = (source: string): RegExp => new RegExp(`^(?=.{0,1000}$)(?:${source})$`)
-const commaSeparated = (item: string): string => `(?:${item})(?:,(?:${item}))*`
+/** A longer value is rejected at once, which bounds the time for matching it. */
+const maxValueLength = 1000
 
 // The building blocks of the patterns, as sources of regular expressions.
-const word = '[a-z0-9][a-z0-9-]{0,62}'
-const name = String.raw`${word}(?:\.${word})*`
+const dnsLabel = '[a-z0-9][a-z0-9-]{0,62}'
+const dnsName = String.raw`${dnsLabel}(?:\.${dnsLabel})*`
+const nameWithWildcards = '[a-z0-9*][a-z0-9.*-]{0,252}'
 const ip = String.raw`\d{1,3}(?:\.\d{1,3}){3}`
-const usualPort = '(?:80|443|2379|5000|5001|6443|8080|8081|8443|9443)'
+const ipWithPrefixLength = String.raw`${ip}/\d{1,2}`
+const wellKnownPort = '(?:80|443|2379|5000|5001|6443|8080|8081|8443|9443)'
 /**
- * Only an IP address and `localhost` cannot be a user name, so any other port could be the first digits of a
- * password.
+ * A host name needs a well-known port, because `admin:1234` could be a login. An IP address or `localhost`
+ * may have any port.
  */
-const hostAndPort = String.raw`(?:(?:${ip}|localhost):\d{1,5}|${name}:${usualPort})`
-/** In the address of a server, a single word could be a token whose `@` is not typed yet. */
-const server = String.raw`(?:${hostAndPort}|${ip}|localhost|${name}\.[a-z][a-z0-9-]{0,62})`
+const hostAndPort = String.raw`(?:(?:${ip}|localhost):\d{1,5}|${dnsName}:${wellKnownPort})`
+/**
+ * A host name without a port needs a dot, because `https://abc` could be the beginning of
+ * `https://TOKEN@host`.
+ */
+const server = String.raw`(?:${hostAndPort}|${ip}|localhost|${dnsName}\.[a-z][a-z0-9-]{0,62})`
 const origin = `https?://${server}`
-const segments = '(?:/[a-z0-9][a-z0-9._-]*)*'
-const repository = `(?:${hostAndPort}|${name})${segments}`
-const tag = String.raw`latest|v?\d{1,4}\.\d{1,3}(?:\.\d{1,3})?(?:[-+][a-z0-9.-]{1,30})?`
-const labelKey = `(?:${name}/)?[a-z0-9][\\w.-]{0,62}`
+const pathSegments = '(?:/[a-z0-9][a-z0-9._-]*)*'
+const repository = `(?:${hostAndPort}|${dnsName})${pathSegments}`
+const latestOrVersion = String.raw`(?:latest|v?\d{1,4}\.\d{1,3}(?:\.\d{1,3})?(?:[-+][a-z0-9.-]{1,30})?)`
+const labelKey = `(?:${dnsName}/)?[a-z0-9][\\w.-]{0,62}`
 const labelValue = '[a-z0-9][a-z0-9._-]{0,62}'
-const effect = '(?:NoSchedule|PreferNoSchedule|NoExecute)'
-const wildName = '[a-z0-9*][a-z0-9.*-]{0,252}'
-const range = String.raw`${ip}/\d{1,2}`
+const taintEffect = '(?:NoSchedule|PreferNoSchedule|NoExecute)'
 
+/** The patterns with a plural name match a comma-separated list. */
 export const safeValuePatterns = {
   objectName: /^[a-z0-9][a-z0-9.-]{0,252}$/,
-  /** `namespace/name`, or one of them, with wildcards. */
-  reference: matchWhole(`(?:${wildName})?(?:/${wildName})?`),
-  references: matchWhole(commaSeparated(`${name}(?:/${name})?`)),
+  /** `namespace/name`, or one of the two, with wildcards. */
+  reference: matchWhole(`(?:${nameWithWildcards})?(?:/${nameWithWildcards})?`),
+  references: matchList(`${dnsName}(?:/${dnsName})?`),
   quantity: /^\d{1,15}(?:\.\d{1,9})?(?:[mkMGTPE]|[KMGTPE]i)?$/,
   number: /^\d{1,10}$/,
   percent: /^\d{1,3}%$/,
   duration: /^(?:\d{1,6}(?:ms|[smh])){1,3}$/,
   flag: /^(?:true|false)$/,
-  tag: matchWhole(tag),
-  range: matchWhole(range),
-  ranges: matchWhole(commaSeparated(range)),
+  tag: matchWhole(latestOrVersion),
+  range: matchWhole(ipWithPrefixLength),
+  ranges: matchList(ipWithPrefixLength),
   ip: matchWhole(`${ip}|None`),
-  /** An IP address, a range, or the first and last address of a pool. */
-  pool: matchWhole(`${ip}|${range}|${ip}-${ip}`),
-  host: matchWhole(String.raw`(?:\*\.)?${name}`),
-  hosts: matchWhole(commaSeparated(String.raw`(?:\*\.)?${name}\.?`)),
-  /** Without a path or a query, where tokens are usual. */
-  servers: matchWhole(commaSeparated(`${origin}/?|${server}`)),
-  /** OpenID Connect publishes the whole address of an issuer. */
-  issuer: matchWhole(`${origin}${segments}/?`),
+  /** `10.0.0.1`, `10.0.0.0/24` or `10.0.0.1-10.0.0.9`. */
+  pool: matchWhole(`${ip}|${ipWithPrefixLength}|${ip}-${ip}`),
+  host: matchWhole(String.raw`(?:\*\.)?${dnsName}`),
+  hosts: matchList(String.raw`(?:\*\.)?${dnsName}\.?`),
+  /** A server has no path or query, because these often contain tokens. */
+  servers: matchList(`${origin}/?|${server}`),
+  /** An issuer may have a path, because OpenID Connect publishes its whole address. */
+  issuer: matchWhole(`${origin}${pathSegments}/?`),
   repository: matchWhole(`${repository}/?`),
-  image: matchWhole(`${repository}(?::(?:${tag}))?(?:@sha256:[0-9a-f]{64})?`),
-  file: matchWhole(`${segments}/?`),
+  image: matchWhole(`${repository}(?::${latestOrVersion})?(?:@sha256:[0-9a-f]{64})?`),
+  file: matchWhole(`${pathSegments}/?`),
   labelKey: matchWhole(`${labelKey}|CriticalAddonsOnly`),
   labelValue: matchWhole(`(?:${labelValue})?`),
   /** Azure's machine types have capitals. */
   machineType: matchWhole(String.raw`${labelValue}|Standard_\w{1,30}`),
-  /** `key=value:effect`, as `enforceTolerations` has it. */
-  toleration: matchWhole(String.raw`\*|${labelKey}(?:=${labelValue})?(?::${effect})?`),
-  gates: matchWhole(commaSeparated(String.raw`[\w./-]{1,80}=(?:true|false)`)),
+  /** `key=value:effect`, as in the setting `enforceTolerations`. */
+  toleration: matchWhole(String.raw`\*|${labelKey}(?:=${labelValue})?(?::${taintEffect})?`),
+  gates: matchList(String.raw`[\w./-]{1,80}=(?:true|false)`),
   /** Names of admission plugins, controllers, claims and the like. */
-  terms: matchWhole(commaSeparated(String.raw`[\w*./-]{1,80}:?`)),
+  terms: matchList(String.raw`[\w*./-]{1,80}:?`),
+  /** An IAM role of AWS, or a service account of Google Cloud. */
   role: matchWhole(
-    String.raw`arn:aws[a-z-]*:iam::\d{12}:role/[\w+=,.@/-]+|${word}@${word}\.iam\.gserviceaccount\.com`,
+    String.raw`arn:aws[a-z-]*:iam::\d{12}:role/[\w+=,.@/-]+|${dnsLabel}@${dnsLabel}\.iam\.gserviceaccount\.com`,
   ),
 } as const
 
-export const splitOnWhitespace = (text: string): readonly string[] => text.trim().split(/\s+/)
+/** For the name of a pattern, the keys whose values must match it, separated by whitespace. */
+type KeysByPatternName = { readonly [PatternName in keyof typeof safeValuePatterns]?: string }
 
 /**
- * Turns a table such as `{ ip: 'clusterIP hostIP' }` into a map from each key (`clusterIP`) to its pattern.
+ * Turns a table such as `{ ip: 'clusterIP hostIP' }` into a map from `clusterIP` and `hostIP` to the pattern
+ * `ip`.
  */
-export const indexPatternsPerKey = (
-  table: Partial<Record<keyof typeof safeValuePatterns, string>>,
-): ReadonlyMap<string, RegExp> =>
-  new Map(
-    Object.entries(table).flatMap(([form, keys]) =>
-      splitOnWhitespace(keys).map(
-        (key) => [key, safeValuePatterns[form as keyof typeof safeValuePatterns]] as const,
-      ),
-    ),
-  )
+export function indexPatternsPerKey(keysByPatternName: KeysByPatternName): ReadonlyMap<string, RegExp> {
+  const patternsByKey = new Map<string, RegExp>()
+  for (const [patternName, keys] of Object.entries(keysByPatternName)) {
+    const pattern = safeValuePatterns[patternName as keyof typeof safeValuePatterns]
+    for (const key of splitOnWhitespace(keys)) patternsByKey.set(key, pattern)
+  }
+  return patternsByKey
+}
+
+export function splitOnWhitespace(text: string): readonly string[] {
+  return text.trim().split(/\s+/)
+}
+
+function matchWhole(source: string): RegExp {
+  return new RegExp(`^(?=.{0,${maxValueLength}}$)(?:${source})$`)
+}
+
+function matchList(itemSource: string): RegExp {
+  return matchWhole(`(?:${itemSource})(?:,(?:${itemSource}))*`)
+}

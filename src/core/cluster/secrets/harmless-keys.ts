@@ -1,14 +1,14 @@
 import { indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
 
 // Lists the command-line flags and annotations whose values are never secrets, so that they may appear in the
-// browser's address bar. Each table maps the name of a value pattern (see forms.ts) to the keys that take
-// such a value.
+// browser's address bar. In each table, a line names one of the `safeValuePatterns`, and lists the flags or
+// annotations whose values must match that pattern.
 
 /**
  * Flags of the Kubernetes components and of etcd that take no secret. Source: their command-line references.
  * @checked 2026-12-26
  */
-const harmlessFlags = indexPatternsPerKey({
+const valuePatternsByFlag = indexPatternsPerKey({
   number: `v audit-log-maxage audit-log-maxbackup audit-log-maxsize default-not-ready-toleration-seconds
     default-unreachable-toleration-seconds election-timeout heartbeat-interval kube-api-burst kube-api-qps max-mutating-requests-inflight
     max-request-bytes max-requests-inflight min-request-timeout quota-backend-bytes snapshot-count terminated-pod-gc-threshold`,
@@ -27,14 +27,16 @@ const harmlessFlags = indexPatternsPerKey({
     encryption-provider-config oidc-ca-file`,
 })
 
-/**
- * Whether an argument is a known flag, alone (`--profiling`) or with a value that matches its pattern
- * (`--v=2`). The value `-` means standard output.
- */
+/** Matches `--profiling` and `--v=2`. */
+const flagPattern = /^--?(?<name>[a-z-]+)(?:=(?<value>.*))?$/
+
+/** Whether an argument is a known flag, alone or with a value that matches its pattern. */
 export function isHarmlessFlag(argument: string): boolean {
-  const [, name = '', value] = /^--?([a-z-]+)(?:=(.*))?$/.exec(argument) ?? []
-  const form = harmlessFlags.get(name)
-  return form !== undefined && (value === undefined || value === '-' || form.test(value))
+  const { name = '', value } = flagPattern.exec(argument)?.groups ?? {}
+  const valuePattern = valuePatternsByFlag.get(name)
+  if (valuePattern === undefined) return false
+  const isStandardOutput = value === '-'
+  return value === undefined || isStandardOutput || valuePattern.test(value)
 }
 
 const nginx = 'nginx.ingress.kubernetes.io'
@@ -43,7 +45,7 @@ const azure = 'service.beta.kubernetes.io/azure'
 const matchAnyWord = (words: string): RegExp => new RegExp(`^(?:${splitOnWhitespace(words).join('|')})$`)
 
 /**
- * Annotations that take no secret, with the form of their values. Source: the manuals of ingress-nginx,
+ * Annotations that take no secret, with the pattern of their values. Source: the manuals of ingress-nginx,
  * Traefik, cert-manager, ExternalDNS, MetalLB, Argo CD, Helm and the clouds' load balancers.
  * @checked 2026-12-26
  */

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { isDataSource } from './addresses.ts'
 import {
   isFilePath,
   looksLikeEncodedBytes,
@@ -14,6 +13,7 @@ import {
   looksLikeRandomPassword,
   mayNameHoldGeneratedKey,
 } from './names.ts'
+import { isDataSource } from './data-sources.ts'
 
 /** Words are separated by spaces; `␣` is a space within one. */
 const wordsOf = (text: string): readonly string[] =>

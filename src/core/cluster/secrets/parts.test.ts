@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { findAddressSecretsInText, findDataSourceSecrets, findAddressSecretsInValue } from './addresses.ts'
+import { findAddressSecretsInText, findAddressSecretsInValue } from './addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
 import { readUrlScheme, findSingleAddressSecrets, maskVariables } from './logins.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
 import { findSecretsInPlainText } from './patterns.ts'
 import { hideSpans, type SecretSpan } from './spans.ts'
+import { findDataSourceSecrets } from './data-sources.ts'
 
 const marked = parse(readFileSync(new URL('marked-parts.yaml', import.meta.url), 'utf8'))
 

@@ -2,7 +2,7 @@ import type { Config, MuteReasonsByRuleId, NotSecretMark } from '../../config.ts
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
-import { findReportSecrets, findScalarSecrets } from './in-text.ts'
+import { findScalarSecrets } from './in-text.ts'
 import { listCurrentMarks, redactMarks } from './marks.ts'
 import { isObjectNameField, doesNameSuggestPassword, looksLikeRandomPassword } from './names.ts'
 import {
@@ -13,6 +13,7 @@ import {
   type SecretSpan,
 } from './spans.ts'
 import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
+import { findReportSecrets } from './in-diffs.ts'
 
 // Replaces secrets by a placeholder before they are shared, in Helm values, in any text, or in a whole
 // config. The user can exempt a value by marking it "Not a secret".

@@ -3,7 +3,6 @@ import { cloudDiskDrivers } from '../../../chart/facts/disks.ts'
 import { getPoolLabel } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { isTolerated } from '../../../cluster/needs/node-fit.ts'
-import { listNodeRequirements } from '../../../cluster/needs/nodes.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { getDnsLocation, tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
@@ -16,6 +15,7 @@ import { corednsExample } from '../dns/coredns.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import { findConfiningSetting } from './node-pools.ts'
 import type { Path } from '../../../text/json.ts'
+import { listNodeRequirements } from '../../../cluster/needs/label-requirements.ts'
 
 // EKS Auto Mode and GKE Autopilot create nodes themselves. These rules check what their node pools and
 // compute classes require of the pods that select them.

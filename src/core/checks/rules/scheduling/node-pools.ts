@@ -2,12 +2,6 @@ import { t } from '../../../../i18n/index.ts'
 import { canNamePool, spotLabels } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
-import {
-  formatLabelSelector,
-  isNodeAffinityTooLarge,
-  listNodeRequirements,
-  labelsToRequirements,
-} from '../../../cluster/needs/nodes.ts'
 import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
@@ -18,6 +12,12 @@ import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import {
+  labelsToRequirements,
+  listNodeRequirements,
+  isNodeAffinityTooLarge,
+  formatLabelSelector,
+} from '../../../cluster/needs/label-requirements.ts'
 
 // These rules check the node selector and the node affinity, which confine the control plane, etcd and
 // CoreDNS to certain pools of nodes.

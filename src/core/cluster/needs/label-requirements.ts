@@ -1,0 +1,93 @@
+import { affinityListKeys } from '../topology/anti-affinity.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
+import type { LabelRequirement } from './check.ts'
+
+// Reads node selectors, node affinities and label selectors into one common form, a list of requirements such
+// as `pool in (a,b)`, and formats such a list for kubectl.
+
+/** A node matches an alternative if it meets all of the requirements. */
+export type LabelAlternative = readonly LabelRequirement[]
+
+const operators: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
+
+/** The limit for copying the labels of a node selector into each affinity term. It keeps the work linear. */
+const maxCopiedLabelCount = 1000
+
+/**
+ * Lists the alternatives of which a node must match one to run the pod. Each alternative consists of the node
+ * selector and one required term of the node affinity.
+ */
+export function listNodeRequirements(podSpec: JsonObject): readonly LabelAlternative[] {
+  const selectorRequirements = labelsToRequirements(read.object(podSpec, ['nodeSelector']))
+  const affinityTerms = listRequiredAffinityTerms(podSpec)
+  if (affinityTerms.length === 0 || isNodeAffinityTooLarge(podSpec)) return [selectorRequirements]
+  return affinityTerms.map((termRequirements) => [...selectorRequirements, ...termRequirements])
+}
+
+/**
+ * Whether `listNodeLabelAlternatives` leaves out the affinity. Callers must then say that it was not checked.
+ */
+export function isNodeAffinityTooLarge(podSpec: JsonObject): boolean {
+  const selectorLabelCount = Object.keys(read.object(podSpec, ['nodeSelector'])).length
+  return selectorLabelCount * listRequiredAffinityTerms(podSpec).length > maxCopiedLabelCount
+}
+
+/** Converts a map of labels, as in `nodeSelector`, to requirements. */
+export function labelsToRequirements(labels: JsonObject): readonly LabelRequirement[] {
+  return Object.keys(labels).map((key) => ({
+    key,
+    operator: 'In',
+    values: [read.scalarAsString(labels, [key])],
+  }))
+}
+
+/** Converts a selector with `matchLabels` and `matchExpressions` to requirements. */
+export function selectorToRequirements(selector: JsonObject): readonly LabelRequirement[] {
+  return [...labelsToRequirements(read.object(selector, ['matchLabels'])), ...termToRequirements(selector)]
+}
+
+/** Formats requirements for the option `--selector` of kubectl: `disk=ssd,pool in (a,b)`. */
+export function formatLabelSelector(requirements: readonly LabelRequirement[]): string {
+  return requirements.map(formatRequirement).join(',')
+}
+
+/** Leaves out empty terms, because Kubernetes ignores them. */
+function listRequiredAffinityTerms(podSpec: JsonObject): readonly LabelAlternative[] {
+  return read
+    .objectList(podSpec, ['affinity', 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms'])
+    .map(termToRequirements)
+    .filter((requirements) => requirements.length > 0)
+}
+
+/** Converts one selector term to requirements, and skips the expressions that are invalid. */
+function termToRequirements(term: JsonObject): readonly LabelRequirement[] {
+  const labelRequirements = read
+    .objectList(term, ['matchExpressions'])
+    .map((expression) => parseExpression(expression, read.string(expression, ['key'])))
+  // `matchFields` can only select a node's name, which usually equals its hostname label.
+  const nameRequirements = read
+    .objectList(term, ['matchFields'])
+    .map((expression) => parseExpression(expression, 'kubernetes.io/hostname'))
+  return [...labelRequirements, ...nameRequirements].filter((requirement) => requirement !== null)
+}
+
+function parseExpression(expression: JsonObject, key: string): LabelRequirement | null {
+  const operator = read.string(expression, ['operator'])
+  const values = read.list(expression, ['values']).map(String)
+  if (key === '' || !isOperator(operator)) return null
+  return { key, operator, values }
+}
+
+function isOperator(text: string): text is LabelRequirement['operator'] {
+  return operators.includes(text)
+}
+
+function formatRequirement({ key, operator, values }: LabelRequirement): string {
+  const [firstValue = ''] = values
+  if (operator === 'Exists') return key
+  if (operator === 'DoesNotExist') return `!${key}`
+  if (operator === 'Gt' || operator === 'Lt') return `${key}${operator === 'Gt' ? '>' : '<'}${firstValue}`
+  if (values.length === 1) return `${key}${operator === 'In' ? '=' : '!='}${firstValue}`
+  return `${key} ${operator === 'In' ? 'in' : 'notin'} (${values.join(',')})`
+}

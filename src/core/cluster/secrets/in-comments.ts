@@ -1,0 +1,183 @@
+import type { Extent } from '../../text/values/positions.ts'
+import { couldBeLiteralSecret, looksLikeRandomPassword } from './names.ts'
+import { outlineStructure } from './outline-structure.ts'
+import { type SecretReason, type SecretSpan, searchParts } from './spans.ts'
+import { classifyScalars } from './walk.ts'
+
+// Finds the secrets in the comments of a YAML text, so that they can be redacted. Comments often keep an old
+// password, or lines that were commented out. An `Extent` is a range of the text.
+
+/** Matches a `#` at the start of the text, or after a space, a quote or a closing bracket. */
+const commentStartPattern = /(?<=^|[\s"'\]}])#/g
+/** Matches a comment that looks like YAML: `# - item`, `# key: value`, or an indented line. */
+const commentedOutYamlPattern = /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/
+/**
+ * Matches the places where other lines decide whether a value is a secret: a variable's value, a Secret's
+ * data, or a listed flag.
+ */
+const contextDependentValuePattern = /\b(?:value|data|stringData):|- +["']?--/
+/** Editors comment out a line with or without a space. */
+const commentMarks = ['#', '# ']
+
+const trailingCommentPattern = /^[ \t]+#.*/
+const commentWordPattern = /[^\s#]\S*/g
+const maxTrailingCommentLength = 300
+
+/**
+ * Finds the secrets in all comments of a YAML text.
+ * @param keysAndValues the ranges in which a `#` starts no comment
+ * @param findSecrets searches the text of a block of comments, without the `#` marks
+ */
+export function findSecretsInComments(
+  text: string,
+  keysAndValues: readonly Extent[],
+  findSecrets: (blockText: string) => readonly SecretSpan[],
+): readonly SecretSpan[] {
+  const comments = findComments(text, keysAndValues)
+  const blockSpans = groupCommentBlocks(text, comments).flatMap((lines) =>
+    searchParts(text, lines, findSecrets),
+  )
+  return [...blockSpans, ...findCommentedOutSecrets(text, comments)]
+}
+
+/**
+ * Finds secrets in the comment after a secret value, which often names the previous one:
+ * `password: abc # was Tr0ub4dor`.
+ */
+export function findTrailingCommentSecrets(
+  text: string,
+  valueEnd: number,
+  reason: SecretReason,
+): SecretSpan[] {
+  const textAfterValue = text.slice(valueEnd, valueEnd + maxTrailingCommentLength)
+  const comment = trailingCommentPattern.exec(textAfterValue)?.[0] ?? ''
+  const spans: SecretSpan[] = []
+  for (const match of comment.matchAll(commentWordPattern)) {
+    const [word] = match
+    if (!looksLikeRandomPassword(word) || word.includes('://')) continue
+    const start = valueEnd + match.index
+    spans.push({ start, end: start + word.length, reason })
+  }
+  return spans
+}
+
+/** Each comment reaches from its `#` to the start of the next line. */
+function findComments(text: string, keysAndValues: readonly Extent[]): readonly Extent[] {
+  if (!text.includes('#')) return []
+  const scalars = keysAndValues.toSorted((a, b) => a.start - b.start)
+  const comments: Extent[] = []
+  let scalarIndex = 0
+  for (const { index: start } of text.matchAll(commentStartPattern)) {
+    scalarIndex = skipRangesBefore(start, scalars, scalarIndex)
+    const scalar = scalars[scalarIndex]
+    const isInScalar = scalar !== undefined && scalar.start <= start
+    const isInPreviousComment = start < (comments.at(-1)?.end ?? 0)
+    if (isInScalar || isInPreviousComment) continue
+    const lineBreakIndex = text.indexOf('\n', start)
+    comments.push({ start, end: lineBreakIndex < 0 ? text.length : lineBreakIndex + 1 })
+  }
+  return comments
+}
+
+/**
+ * Returns the index of the first range that ends after the offset. Starting at `startIndex` keeps repeated
+ * calls linear.
+ */
+function skipRangesBefore(offset: number, sortedRanges: readonly Extent[], startIndex: number): number {
+  let index = startIndex
+  while ((sortedRanges[index]?.end ?? Infinity) <= offset) index++
+  return index
+}
+
+/** Groups the comments on consecutive lines into blocks, and leaves out their `#` marks. */
+function groupCommentBlocks(text: string, comments: readonly Extent[]): readonly (readonly Extent[])[] {
+  const blocks: Extent[][] = []
+  let previousEnd = 0
+  let isPreviousAloneOnLine = false
+  for (const { start, end } of comments) {
+    const textSincePrevious = text.slice(previousEnd, start)
+    const markLength = text.slice(start, end).search(/[^#]|$/)
+    const content = { start: start + markLength, end }
+    const continuesBlock = isPreviousAloneOnLine && textSincePrevious.trim() === ''
+    if (continuesBlock) blocks.at(-1)?.push(content)
+    else blocks.push([content])
+    const lineBeforeComment = textSincePrevious.slice(textSincePrevious.lastIndexOf('\n') + 1)
+    isPreviousAloneOnLine = lineBeforeComment.trim() === ''
+    previousEnd = end
+  }
+  return blocks
+}
+
+/**
+ * Finds secrets in commented-out lines that only the surrounding lines reveal: `# value: abc` below
+ * `name: DB_PASSWORD`. The whole text is searched as if these lines were not commented out.
+ */
+function findCommentedOutSecrets(text: string, comments: readonly Extent[]): SecretSpan[] {
+  const yamlComments = comments.filter(({ start, end }) =>
+    commentedOutYamlPattern.test(text.slice(start, end)),
+  )
+  if (yamlComments.length === 0 || !contextDependentValuePattern.test(text)) return []
+  return commentMarks.flatMap((mark) => {
+    const uncommentedParts = listPartsBetweenMarks(text, yamlComments, mark)
+    const spans = searchParts(text, uncommentedParts, findSecretsMarkedByContext)
+    return restrictSpansToComments(text, spans, yamlComments)
+  })
+}
+
+/**
+ * Lists all of the text except the mark at the start of each comment. A comment that lacks `mark` only loses
+ * its `#`.
+ */
+function listPartsBetweenMarks(text: string, comments: readonly Extent[], mark: string): readonly Extent[] {
+  const parts: Extent[] = []
+  let partStart = 0
+  for (const comment of comments) {
+    parts.push({ start: partStart, end: comment.start })
+    const markLength = text.startsWith(mark, comment.start) ? mark.length : 1
+    partStart = comment.start + markLength
+  }
+  parts.push({ start: partStart, end: text.length })
+  return parts
+}
+
+/** Finds the values that are secrets for another reason than their own key. */
+function findSecretsMarkedByContext(text: string): SecretSpan[] {
+  const spans: SecretSpan[] = []
+  for (const scalar of outlineStructure(text).flatMap((root) => classifyScalars(root))) {
+    const { node, reason } = scalar
+    if (reason === null || reason === 'name says secret') continue
+    if (couldBeLiteralSecret(scalar.text)) spans.push({ start: node.start, end: node.end, reason })
+  }
+  return spans
+}
+
+/**
+ * Keeps the spans that start in a comment. A value that continues over several comments gets one span in
+ * each.
+ */
+function restrictSpansToComments(
+  text: string,
+  spans: readonly SecretSpan[],
+  comments: readonly Extent[],
+): SecretSpan[] {
+  const restrictedSpans: SecretSpan[] = []
+  let firstIndex = 0
+  for (const span of spans) {
+    firstIndex = skipRangesBefore(span.start, comments, firstIndex)
+    const firstComment = comments[firstIndex]
+    if (!firstComment || span.start < firstComment.start) continue
+    let endIndex = firstIndex + 1
+    while ((comments[endIndex]?.start ?? Infinity) < span.end) endIndex++
+    for (const comment of comments.slice(firstIndex, endIndex)) {
+      restrictedSpans.push(clipSpanToComment(text, span, comment))
+    }
+  }
+  return restrictedSpans
+}
+
+function clipSpanToComment(text: string, span: SecretSpan, comment: Extent): SecretSpan {
+  const commentText = text.slice(comment.start, comment.end)
+  const contentStart = comment.start + commentText.search(/[^#\s]/)
+  const contentEnd = comment.start + commentText.trimEnd().length
+  return { ...span, start: Math.max(span.start, contentStart), end: Math.min(span.end, contentEnd) }
+}

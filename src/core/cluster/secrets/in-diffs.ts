@@ -1,0 +1,77 @@
+import type { Extent } from '../../text/values/positions.ts'
+import { findSecretsInDocument } from './in-text.ts'
+import { type SecretSpan, searchParts, shiftSpans } from './spans.ts'
+
+// Finds the secrets in a text that may contain diffs or Markdown quotes, such as a bug report. The `+`, `-`
+// or `>` before their lines hides the structure of the YAML, so these lines are also searched without that
+// mark.
+
+/**
+ * Matches consecutive lines that start with a space, `+` or `-`, except the file names (`+++ b`, `--- a`).
+ */
+const diffLinesPattern = /(?:^(?!\+\+\+ |--- )[ +-].*(?:\r?\n|$)){1,5000}/
+/** Matches consecutive lines that start with `>`. */
+const quoteLinesPattern = /(?:^>.*(?:\r?\n|$)){1,5000}/
+/** A block has at most 5000 lines, which bounds the work for one match. Further lines form the next block. */
+const markedBlockPattern = new RegExp(`${diffLinesPattern.source}|${quoteLinesPattern.source}`, 'gm')
+const linePattern = /.+(?:\r?\n|$)/gm
+const addedLinePattern = /^\+/m
+
+/** Matches a last line that is a hunk header (`@@ -1 +1 @@`) or a code fence for the language `diff`. */
+const diffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
+/** Also matches a last line that merely contains `@@` or ends in `diff`, such as `$ git diff`. */
+const diffIntroductionPattern = /(?:@@.*|diff)\r?\n$/
+/** How many characters before a block are tested against these two patterns. */
+const maxHeaderLength = 200
+
+interface MarkedLine {
+  readonly mark: string
+  /** The range of the line in the whole text, without the mark. */
+  readonly content: Extent
+}
+
+export function findReportSecrets(text: string): readonly SecretSpan[] {
+  const spanLists: (readonly SecretSpan[])[] = []
+  let unsearchedStart = 0
+  for (const match of text.matchAll(markedBlockPattern)) {
+    const [block] = match
+    const blockStart = match.index
+    const textBefore = text.slice(Math.max(0, blockStart - maxHeaderLength), blockStart)
+    const isDiff = addedLinePattern.test(block) || diffHeaderPattern.test(textBefore)
+    if (!isDiff && !block.startsWith('>')) continue
+    const lines = splitMarkedLines(block, blockStart)
+    spanLists.push(isDiff ? searchBothDiffSides(text, lines) : searchLines(text, lines))
+
+    // A block that nothing introduces as a diff may be plain YAML, so it is searched again with the
+    // surrounding text.
+    if (!diffIntroductionPattern.test(textBefore)) continue
+    spanLists.push(searchRange(text, { start: unsearchedStart, end: blockStart }))
+    unsearchedStart = blockStart + block.length
+  }
+  spanLists.push(searchRange(text, { start: unsearchedStart, end: text.length }))
+  return spanLists.flat()
+}
+
+function splitMarkedLines(block: string, blockStart: number): readonly MarkedLine[] {
+  return [...block.matchAll(linePattern)].map((match) => {
+    const [line] = match
+    const lineStart = blockStart + match.index
+    return { mark: line.charAt(0), content: { start: lineStart + 1, end: lineStart + line.length } }
+  })
+}
+
+function searchBothDiffSides(text: string, lines: readonly MarkedLine[]): readonly SecretSpan[] {
+  const oldLines = lines.filter(({ mark }) => mark !== '+')
+  const newLines = lines.filter(({ mark }) => mark !== '-')
+  return [...searchLines(text, oldLines), ...searchLines(text, newLines)]
+}
+
+/** Searches the lines as one document, without their marks. */
+function searchLines(text: string, lines: readonly MarkedLine[]): readonly SecretSpan[] {
+  const contents = lines.map(({ content }) => content)
+  return searchParts(text, contents, findSecretsInDocument)
+}
+
+function searchRange(text: string, { start, end }: Extent): readonly SecretSpan[] {
+  return shiftSpans(findSecretsInDocument(text.slice(start, end)), start)
+}
