@@ -53,7 +53,7 @@ test('without a changed answer, every changed setting has a row', () =>
   expect(linesOf(compareSummaries(side('On', { y: 1 }, []), side('On', { y: 2 }, [])))).toEqual([y]))
 
 test.each([
-  [{ document: 'B/x' }, ['a.manifests: B']],
+  [{ manifestKey: 'B/x' }, ['a.manifests: B']],
   [{}, ['a.manifests: A', 'a.manifests: B']],
 ])('a changed manifest has a row if it or its whole text is listed: %j', (part, titles) => {
   const path = ['a', 'manifests']

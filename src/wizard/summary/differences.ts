@@ -6,65 +6,110 @@ import { listDifferingParts, getSettingPartId, buildSettingRow } from './setting
 import type { ConfigSummary } from './summarise.ts'
 
 // Compares the summaries of two configs row by row, to show what has changed in the terms of the form. A
-// summary has rows for the wizard's answers, and in `alsoSet` rows for the settings that no answer explains.
-// A row's `words` are its value as text. It `isImplied` if it only follows from other rows or the starting
-// point.
+// summary has rows for the wizard's answers, and rows for the settings that no answer explains.
 
 export interface RowChange {
   readonly before: SummaryRow
   readonly after: SummaryRow
 }
 
-const indexRows = (rows: readonly SummaryRow[]) => new Map(rows.map((row) => [row.id, row]))
-
-/** Pairs the rows with the same ID. A row that one side lacks is paired with "Not set". */
-function pairRows(before: readonly SummaryRow[], after: readonly SummaryRow[]): readonly RowChange[] {
-  const [oldRows, newRows] = [indexRows(before), indexRows(after)]
-  return [...new Map([...newRows, ...oldRows])].map(([id, row]) => {
-    const absentRow = { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
-    return { before: oldRows.get(id) ?? absentRow, after: newRows.get(id) ?? absentRow }
-  })
-}
-
-const listDifferingRows = (side: ConfigSummary, other: ConfigSummary): readonly SummaryRow[] =>
-  listDifferingParts(other.values, side.values).map((part) => buildSettingRow(part, side.defaults))
-
 /**
  * Lists the rows that differ between two summaries. A changed setting gets its own row unless the changed
  * answers explain it.
  */
-export function compareSummaries(from: ConfigSummary, to: ConfigSummary): readonly RowChange[] {
-  const answerChanges = pairRows(from.answers, to.answers)
-    .filter(({ before, after }) => !before.isImplied || !after.isImplied)
-    .filter(
-      ({ before, after }) =>
-        before.valueText !== after.valueText || before.secondaryText !== after.secondaryText,
-    )
-  const settingChanges = pairRows(listDifferingRows(from, to), listDifferingRows(to, from))
-  if (answerChanges.length === 0 || hasPartialSetUp(from, to, settingChanges))
-    return [...answerChanges, ...settingChanges]
-  const unexplainedIds = collectIds([...from.alsoSet, ...to.alsoSet])
-  return [
-    ...answerChanges,
-    ...settingChanges.filter(({ after }) => isSettingOrParentListed(after, unexplainedIds)),
-  ]
+export function compareSummaries(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
+  const answerChanges = pairRows(before.answers, after.answers).filter(isVisibleChange)
+  const settingChanges = listSettingChanges(before, after)
+  const canAnswersExplainChanges = answerChanges.length > 0 && !hasPartialSetUp(before, after, settingChanges)
+  if (!canAnswersExplainChanges) return [...answerChanges, ...settingChanges]
+  const unexplainedIds = collectIds([...before.alsoSet, ...after.alsoSet])
+  const unexplainedChanges = settingChanges.filter((change) =>
+    isSettingOrParentListed(change.after, unexplainedIds),
+  )
+  return [...answerChanges, ...unexplainedChanges]
 }
 
-const collectIds = (rows: readonly SummaryRow[]): ReadonlySet<string> => new Set(rows.map(({ id }) => id))
+/** Lists rows for changed secrets, which `compareSummaries` misses because summaries are redacted. */
+export function listChangedSecrets(valuesBefore: JsonObject, valuesAfter: JsonObject): readonly RowChange[] {
+  const redactedBefore = redact(valuesBefore)
+  const redactedAfter = redact(valuesAfter)
+  const changes: RowChange[] = []
+  // A placeholder from a link is not among the redacted secrets, so it does not count as a change.
+  for (const { path } of redactedAfter.redactedSecrets) {
+    const hasChanged = getAtPath(valuesBefore, path) !== getAtPath(valuesAfter, path)
+    const isHiddenByRedaction =
+      getAtPath(redactedBefore.values, path) === getAtPath(redactedAfter.values, path)
+    if (hasChanged && isHiddenByRedaction) {
+      const row = buildSettingRow({ path, value: undefined }, {})
+      changes.push({
+        before: { ...row, valueText: t`A secret` },
+        after: { ...row, valueText: t`Another secret` },
+      })
+    }
+  }
+  return changes
+}
 
 /**
- * Checks whether a setting has kept its value, but is under "Also set" on one side only. That happens if a
- * set-up (a feature that takes several settings) has lost another of its settings. Its answer then reads
- * "Off" although the rest still applies, so the answers do not tell what has changed.
+ * Pairs the rows with the same ID, in the order of `rowsAfter`, followed by the removed rows. A row that one
+ * side lacks is paired with "Not set".
+ */
+function pairRows(rowsBefore: readonly SummaryRow[], rowsAfter: readonly SummaryRow[]): readonly RowChange[] {
+  const beforeById = new Map(rowsBefore.map((row) => [row.id, row]))
+  const afterById = new Map(rowsAfter.map((row) => [row.id, row]))
+  const pairs: RowChange[] = []
+  for (const [id, after] of afterById) {
+    pairs.push({ before: beforeById.get(id) ?? toUnsetRow(after), after })
+  }
+  for (const [id, before] of beforeById) {
+    if (!afterById.has(id)) pairs.push({ before, after: toUnsetRow(before) })
+  }
+  return pairs
+}
+
+function toUnsetRow(row: SummaryRow): SummaryRow {
+  return { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
+}
+
+/** A summary hides implied rows, which only follow from other rows or from the starting point. */
+function isVisibleChange({ before, after }: RowChange): boolean {
+  const isHiddenOnBothSides = before.isImplied && after.isImplied
+  if (isHiddenOnBothSides) return false
+  return before.valueText !== after.valueText || before.secondaryText !== after.secondaryText
+}
+
+function listSettingChanges(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
+  const rowsBefore = listDifferingRows(before, { baseline: after })
+  const rowsAfter = listDifferingRows(after, { baseline: before })
+  return pairRows(rowsBefore, rowsAfter)
+}
+
+/** Builds a row, with the value in `summary`, for each setting that differs from the baseline. */
+function listDifferingRows(
+  summary: ConfigSummary,
+  { baseline }: { readonly baseline: ConfigSummary },
+): readonly SummaryRow[] {
+  const settings = listDifferingParts(baseline.values, summary.values)
+  return settings.map((setting) => buildSettingRow(setting, summary.defaults))
+}
+
+/**
+ * Checks whether one summary has only part of a set-up (a feature that takes several settings). The set-up's
+ * answer then reads "Off" although its remaining settings still apply, so the answers do not tell what has
+ * changed. The sign of this is a setting that has kept its value, but is unexplained in only one summary.
  */
 function hasPartialSetUp(
-  from: ConfigSummary,
-  to: ConfigSummary,
+  before: ConfigSummary,
+  after: ConfigSummary,
   settingChanges: readonly RowChange[],
 ): boolean {
-  const changedIds = collectIds(settingChanges.map(({ after }) => after))
-  const [oldIds, newIds] = [collectIds(from.alsoSet), collectIds(to.alsoSet)]
-  return [...oldIds, ...newIds].some((id) => !changedIds.has(id) && oldIds.has(id) !== newIds.has(id))
+  const changedIds = collectIds(settingChanges.map((change) => change.after))
+  const unexplainedIdsBefore = collectIds(before.alsoSet)
+  const unexplainedIdsAfter = collectIds(after.alsoSet)
+  return [...unexplainedIdsBefore, ...unexplainedIdsAfter].some((id) => {
+    const isUnexplainedInBoth = unexplainedIdsBefore.has(id) && unexplainedIdsAfter.has(id)
+    return !isUnexplainedInBoth && !changedIds.has(id)
+  })
 }
 
 function isSettingOrParentListed({ id, path = [] }: SummaryRow, listedIds: ReadonlySet<string>): boolean {
@@ -72,19 +117,6 @@ function isSettingOrParentListed({ id, path = [] }: SummaryRow, listedIds: Reado
   return listedIds.has(id) || pathPrefixes.some((prefix) => listedIds.has(getSettingPartId({ path: prefix })))
 }
 
-/**
- * Lists rows for changed secrets, which `compareSummaries` misses because summaries are redacted. A secret
- * that a link left out is not a change.
- */
-export function listChangedSecrets(from: JsonObject, to: JsonObject): readonly RowChange[] {
-  const [oldRedacted, newRedacted] = [redact(from), redact(to)]
-  const newSecrets = newRedacted.redactedSecrets
-  // Keep the secrets that differ, but look the same after redaction.
-  return newSecrets
-    .filter(({ path }) => getAtPath(from, path) !== getAtPath(to, path))
-    .filter(({ path }) => getAtPath(oldRedacted.values, path) === getAtPath(newRedacted.values, path))
-    .map(({ path }) => {
-      const row = buildSettingRow({ path, value: undefined }, {})
-      return { before: { ...row, valueText: t`A secret` }, after: { ...row, valueText: t`Another secret` } }
-    })
+function collectIds(rows: readonly SummaryRow[]): ReadonlySet<string> {
+  return new Set(rows.map(({ id }) => id))
 }

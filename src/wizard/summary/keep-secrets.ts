@@ -37,17 +37,19 @@ function findSurroundingPath(values: JsonObject, secretPath: Path): Path {
 function copyLocalSecrets(
   receivedValues: JsonObject,
   localValues: JsonObject,
-  harmlessMarks: Config['notSecret'],
+  notSecretMarks: Config['notSecret'],
 ): JsonObject {
   // The received values have placeholders, so they are compared with local values that have them too.
-  const { values: redactedLocalValues, redactedSecrets: localSecrets } = redact(localValues, harmlessMarks)
+  const { values: redactedLocalValues, redactedSecrets: localSecrets } = redact(localValues, notSecretMarks)
   let values = receivedValues
   for (const { path } of localSecrets) {
     const surroundingPath = findSurroundingPath(localValues, path)
-    if (
-      isSameJson(getAtPath(receivedValues, surroundingPath), getAtPath(redactedLocalValues, surroundingPath))
-    )
-      values = applyEditToValues(values, toSetOrUnsetEdit({ path, after: getAtPath(localValues, path) }))
+    const receivedSettings = getAtPath(receivedValues, surroundingPath)
+    const localSettings = getAtPath(redactedLocalValues, surroundingPath)
+    if (isSameJson(receivedSettings, localSettings)) {
+      const setSecretEdit = toSetOrUnsetEdit({ path, after: getAtPath(localValues, path) })
+      values = applyEditToValues(values, setSecretEdit)
+    }
   }
   return values
 }
@@ -56,25 +58,32 @@ function copyLocalSecrets(
  * Returns the received values with the local secrets, unless the next share link would reveal one of them.
  * That happens if the received link has removed a setting by which `redact` recognises the secret.
  */
-function restoreSecrets(
+function copyLocalSecretsIfRedactable(
   receivedValues: JsonObject,
   localValues: JsonObject,
-  harmlessMarks: Config['notSecret'],
+  notSecretMarks: Config['notSecret'],
 ): JsonObject {
-  const restoredValues = copyLocalSecrets(receivedValues, localValues, harmlessMarks)
+  const restoredValues = copyLocalSecrets(receivedValues, localValues, notSecretMarks)
+  // No "Not a secret" marks are passed here, so both sides hide everything that looks like a secret.
   const areSecretsHiddenAgain = isSameJson(redact(restoredValues).values, redact(receivedValues).values)
   return areSecretsHiddenAgain ? restoredValues : receivedValues
 }
 
-/** Replaces the placeholders in a received config by the user's own secrets, wherever that is safe. */
+/**
+ * Replaces the placeholders in a received config by the secrets of the local config, wherever that is safe.
+ */
 export function withOwnSecrets(receivedConfig: Config, localConfig: Config): Config {
-  const harmlessMarks = localConfig.notSecret
-  const overrides = restoreSecrets(receivedConfig.overrides, localConfig.overrides, harmlessMarks)
+  const notSecretMarks = localConfig.notSecret
+  const overrides = copyLocalSecretsIfRedactable(
+    receivedConfig.overrides,
+    localConfig.overrides,
+    notSecretMarks,
+  )
   const runningRelease = receivedConfig.cluster.previous
   if (!runningRelease) return apply(receivedConfig, { overrides })
 
   // The values of the release that is running now may have secrets, too.
   const localRunningValues = localConfig.cluster.previous?.values ?? {}
-  const values = restoreSecrets(runningRelease.values, localRunningValues, harmlessMarks)
+  const values = copyLocalSecretsIfRedactable(runningRelease.values, localRunningValues, notSecretMarks)
   return apply(receivedConfig, { overrides, cluster: { previous: { ...runningRelease, values } } })
 }

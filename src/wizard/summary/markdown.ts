@@ -4,14 +4,14 @@ import { type ConfigSummary, groupSummaryRows } from './summarise.ts'
 
 // Formats the summary of a config as Markdown, for a ticket or a pull request.
 
-/**
- * Formats a row as a list item. `words` is its value; YAML of several lines becomes an indented code block.
- */
+/** Formats a row as a list item. A value that is YAML of several lines becomes a code block in that item. */
 function formatRow({ title, valueText, secondaryText, isCode }: SummaryRow): string {
   const label = `- **${escapeMarkdownText(title)}:**`
-  const noteText = secondaryText ? ` (${escapeMarkdownText(secondaryText)})` : ''
-  if (!isCode || !valueText.includes('\n')) return `${label} ${escapeMarkdownText(valueText)}${noteText}`
-  return `${label}${noteText}\n${formatCodeBlock(valueText, 'yaml').replaceAll(/^/gm, '  ')}`
+  const suffix = secondaryText ? ` (${escapeMarkdownText(secondaryText)})` : ''
+  const needsCodeBlock = isCode && valueText.includes('\n')
+  if (!needsCodeBlock) return `${label} ${escapeMarkdownText(valueText)}${suffix}`
+  const indentedCodeBlock = formatCodeBlock(valueText, 'yaml').replaceAll(/^/gm, '  ')
+  return `${label}${suffix}\n${indentedCodeBlock}`
 }
 
 /** Returns a heading, one list for each section of the summary, and then the sentences in `remarks`. */

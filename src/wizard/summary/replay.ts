@@ -5,7 +5,7 @@ import { writeAnswer } from '../actions/choose.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { writeLensValue } from '../form/field-value.ts'
-import type { FormState } from '../form/step.ts'
+import type { ConfigCondition, FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
@@ -18,131 +18,171 @@ import type { Config } from '../../core/config.ts'
 // answer that changed something, and separately the settings that are still different.
 
 /** Returns the changed config, or the same object if there is nothing to do. */
-type ConfigChange = (input: FormState) => Config
+type ConfigChange = (replayState: FormState) => Config
 
 /** An answer or field value of the user, with the changes that reproduce it. */
-interface Statement {
+interface ReplayAction {
   /** Null if another row already shows the value. */
   readonly row: SummaryRow | null
   readonly changes: readonly ConfigChange[]
 }
 
-function listAnswerStatements(actualInput: FormState, charts: LoadedCharts): readonly Statement[] {
-  const askedQuestions = questions.filter(
-    (question) => !question.summary?.isStartingPointQuestion && question.isAsked(actualInput),
-  )
-  return askedQuestions.map((question) => {
-    const { id, step, title, paths, read, describe, summary, texts = [] } = question
-    const answer = read(actualInput)
-    const visibleTextInputs = texts.filter(
-      ({ when }) => when?.(actualInput.config, actualInput.view) !== false,
-    )
-    const giveAnswer: ConfigChange = (input) =>
-      answer === null || read(input) === answer
-        ? input.config
-        : writeAnswer(input.config, question, answer, charts)
-    const setStepFigures: ConfigChange = (input) =>
-      applyEditsToConfig(input, summary?.listEditsShownInStepRow?.(actualInput) ?? [])
-    const textInputChanges = visibleTextInputs.map((textInput): ConfigChange => (input) => {
-      const text = textInput.read(actualInput)
-      return text === null || textInput.read(input) === text
-        ? input.config
-        : applyEditsToConfig(input, textInput.write(input, text))
-    })
-    return {
-      row: {
-        id,
-        stepId: step,
-        title: withComponentPrefix(translate(title), paths.length === 1 ? paths.join().split('.') : []),
-        valueText: summary?.formatAnswer?.(actualInput) ?? describe(actualInput),
-        summaryOptions: summary,
-      },
-      changes: [giveAnswer, setStepFigures, ...textInputChanges],
-    }
-  })
-}
+type Question = (typeof questions)[number]
+type QuestionTextInput = NonNullable<Question['texts']>[number]
 
-/**
- * All fields of the form, each with the summary rules of its question. Entries with a `path` are fields, and
- * those with a `choice` are questions.
- */
-const formFields = allFieldSets.flatMap(({ step, entries, conditions }) =>
-  entries.flatMap((entry) => {
-    if (!('path' in entry)) return []
-    // A field belongs to the question beside it, or else to the one that writes its setting.
+/** All fields of the form, each with the summary options of its question. */
+const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
+  const fields = entries.filter((entry) => 'path' in entry)
+  const adjacentQuestion = entries.find((entry) => 'questionId' in entry)
+  return fields.map((field) => {
+    // A field belongs to the question beside it, or else to the question that writes its setting.
     const question =
-      entries.find((other) => 'questionId' in other) ??
-      questions.find((other) => other.step === step && other.paths.includes(entry.path))
-    return { step, entry, rules: question?.summary, when: [...conditions, entry.when] }
-  }),
-)
-
-/**
- * Lists the statements for fields with a "lens", which edit only part of a setting's value, such as one flag
- * or the schedule of the backup job.
- */
-const listLensStatements = ({ config, view }: FormState): readonly Statement[] =>
-  formFields.flatMap(({ step, entry, rules, when }) => {
-    const { lens, path, title } = entry
-    const fieldValue = lens?.read(getDottedValue(config.overrides, path))
-    if (!lens || fieldValue === undefined || when.some((condition) => condition?.(config, view) === false))
-      return []
-    const change = (input: FormState): Config => {
-      const settingValue = getDottedValue(input.config.overrides, path)
-      return isSameJson(lens.read(settingValue), fieldValue)
-        ? input.config
-        : applyEditsToConfig(input, writeLensValue(entry, input, fieldValue))
-    }
-    const row = {
-      id: getEntryElementId(entry),
-      stepId: step,
-      title: withComponentPrefix(translate(title), path.split('.')),
-      valueText: formatSettingValue(fieldValue),
-      isCode: true,
-      summaryOptions: rules,
-    }
-    return { row: rules?.hiddenLensNames?.includes(lens.partName) ? null : row, changes: [change] }
+      adjacentQuestion ?? questions.find(({ step, paths }) => step === stepId && paths.includes(field.path))
+    return { stepId, field, summaryOptions: question?.summary, conditions: [...conditions, field.when] }
   })
+})
 
 /**
- * Reads the answers of a config, and replays them on its starting point. `result` contains only what `rows`
- * describe, so any difference from the config is a setting that the rows do not explain.
+ * Reads the user's answers, and replays them on the starting point. `result` contains only what `rows`
+ * describe, so any difference from the user's config is a setting that the rows do not explain.
  */
 export function replayAnswers(
-  actualInput: FormState,
+  userState: FormState,
   charts: LoadedCharts,
 ): { readonly result: FormState; readonly rows: readonly SummaryRow[] } {
-  const { config } = actualInput
-  const { text, values } = writeStartingPoint(config.start, config)
-  let result = buildFormState(
-    { ...config, overrides: values, text, start: { ...config.start, text } },
-    charts,
-  )
+  let replayState = buildFormState(resetToStartingPoint(userState.config), charts)
   const rows: SummaryRow[] = []
-  const statements = [...listAnswerStatements(actualInput, charts), ...listLensStatements(actualInput)]
-  for (const { row, changes } of statements) {
-    const nextResult = applyChanges(result, changes, charts)
-    const hasChangedNothing = nextResult === result
-    if (row) rows.push({ ...row, isImplied: hasChangedNothing || isCoveredByStepRow(row) })
-    result = nextResult
+  const actions = [...listAnswerActions(userState, charts), ...listLensActions(userState)]
+  for (const { row, changes } of actions) {
+    const nextState = applyChanges(replayState, changes, charts)
+    const hasChangedNothing = nextState === replayState
+    if (row) rows.push({ ...row, isImplied: hasChangedNothing || isShownInStepRow(row) })
+    replayState = nextState
   }
-  return { result, rows }
+  return { result: replayState, rows }
+}
+
+function resetToStartingPoint(config: Config): Config {
+  const { text, values } = writeStartingPoint(config.start, config)
+  // A starting point remembers the file that it produced, which is also the current file here.
+  const start = { ...config.start, text }
+  return { ...config, overrides: values, text, start }
 }
 
 /** Returns the same object if none of the changes has anything to do. */
 function applyChanges(
-  initialInput: FormState,
-  changes: Statement['changes'],
+  initialState: FormState,
+  changes: readonly ConfigChange[],
   charts: LoadedCharts,
 ): FormState {
-  let input = initialInput
+  let state = initialState
   for (const change of changes) {
-    const config = updateSetUps(input.config, change(input), charts)
-    if (config !== input.config) input = buildFormState(config, charts)
+    const config = updateSetUps(state.config, change(state), charts)
+    if (config !== state.config) state = buildFormState(config, charts)
   }
-  return input
+  return state
 }
 
-/** The first row of a step can include an answer, but not the value of a field, which is shown as code. */
-const isCoveredByStepRow = ({ summaryOptions, isCode }: SummaryRow): boolean =>
-  summaryOptions?.isShownInStepRow === true && !isCode
+/**
+ * In the summary, each wizard step starts with a "step row" that sums it up. That row can include the answer
+ * to a question, but not the value of a field (a row with `isCode`).
+ */
+function isShownInStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
+  return summaryOptions?.isShownInStepRow === true && !isCode
+}
+
+function listAnswerActions(userState: FormState, charts: LoadedCharts): readonly ReplayAction[] {
+  const askedQuestions = questions.filter(
+    (question) => !question.summary?.isStartingPointQuestion && question.isAsked(userState),
+  )
+  return askedQuestions.map((question) => ({
+    row: buildAnswerRow(question, userState),
+    changes: listAnswerChanges(question, userState, charts),
+  }))
+}
+
+function buildAnswerRow(question: Question, userState: FormState): SummaryRow {
+  const { id, step, title, paths, describe, summary: summaryOptions } = question
+  const onlyPath = paths.length === 1 ? paths[0] : undefined
+  return {
+    id,
+    stepId: step,
+    title: withComponentPrefix(translate(title), onlyPath?.split('.') ?? []),
+    valueText: summaryOptions?.formatAnswer?.(userState) ?? describe(userState),
+    summaryOptions,
+  }
+}
+
+/**
+ * Lists the changes that repeat the user's answer, the numbers that the step row shows (such as replica
+ * counts), and the texts that the user typed beside the question.
+ */
+function listAnswerChanges(
+  question: Question,
+  userState: FormState,
+  charts: LoadedCharts,
+): readonly ConfigChange[] {
+  const { read: readAnswer, summary: summaryOptions, texts: textInputs = [] } = question
+  const answer = readAnswer(userState)
+  const repeatAnswer: ConfigChange = (replayState) => {
+    if (answer === null || readAnswer(replayState) === answer) return replayState.config
+    return writeAnswer(replayState.config, question, answer, charts)
+  }
+  const repeatStepRowNumbers: ConfigChange = (replayState) =>
+    applyEditsToConfig(replayState, summaryOptions?.listEditsShownInStepRow?.(userState) ?? [])
+  const visibleTextInputs = textInputs.filter(({ when }) => isConditionMet(when, userState))
+  const textChanges = visibleTextInputs.map((textInput) => buildTextChange(textInput, userState))
+  return [repeatAnswer, repeatStepRowNumbers, ...textChanges]
+}
+
+function buildTextChange(textInput: QuestionTextInput, userState: FormState): ConfigChange {
+  return (replayState) => {
+    const text = textInput.read(userState)
+    if (text === null || textInput.read(replayState) === text) return replayState.config
+    return applyEditsToConfig(replayState, textInput.write(replayState, text))
+  }
+}
+
+/**
+ * Lists the actions for fields with a "lens", which edit only part of a setting's value, such as one flag or
+ * the schedule of the backup job.
+ */
+function listLensActions(userState: FormState): readonly ReplayAction[] {
+  return formFields
+    .map((formField) => buildLensAction(formField, userState))
+    .filter((action) => action !== null)
+}
+
+/** Returns null if the field has no lens, has no value, or is hidden. */
+function buildLensAction(
+  { stepId, field, summaryOptions, conditions }: (typeof formFields)[number],
+  userState: FormState,
+): ReplayAction | null {
+  const { lens, path, title } = field
+  if (!lens) return null
+  const fieldValue = lens.read(getDottedValue(userState.config.overrides, path))
+  if (fieldValue === undefined) return null
+  const isVisible = conditions.every((condition) => isConditionMet(condition, userState))
+  if (!isVisible) return null
+
+  const repeatFieldValue: ConfigChange = (replayState) => {
+    const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
+    if (isSameJson(replayedValue, fieldValue)) return replayState.config
+    return applyEditsToConfig(replayState, writeLensValue(field, replayState, fieldValue))
+  }
+  const row = {
+    id: getEntryElementId(field),
+    stepId,
+    title: withComponentPrefix(translate(title), path.split('.')),
+    valueText: formatSettingValue(fieldValue),
+    isCode: true,
+    summaryOptions,
+  }
+  const isShownInAnotherRow = summaryOptions?.hiddenLensNames?.includes(lens.partName)
+  return { row: isShownInAnotherRow ? null : row, changes: [repeatFieldValue] }
+}
+
+/** A missing condition counts as met. */
+function isConditionMet(condition: ConfigCondition | undefined, { config, view }: FormState): boolean {
+  return condition?.(config, view) ?? true
+}

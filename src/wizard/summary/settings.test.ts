@@ -20,8 +20,8 @@ describe('a text of manifests', () => {
 
   test.each([`${edited}---\n${c}`, `---\n${edited}---\n${c.trim()}`])('is compared by document: %j', (text) =>
     expect(partsOf(`${a}---\n${b}---\n${c}`, text)).toEqual([
-      { path, document: 'Job/a', value: undefined },
-      { path, document: 'Job/b', value: edited },
+      { path, manifestKey: 'Job/a', value: undefined },
+      { path, manifestKey: 'Job/b', value: edited },
     ]),
   )
 
@@ -78,10 +78,10 @@ test.each(['no.such.setting', 'controlPlane.coredns'])(
 test.each([
   ['CronJob/backup', 'CronJob'],
   ['Odd\nkind/x', 'Odd'],
-])('the manifest %j is named by its kind', (document, kind) => {
+])('the manifest %j is named by its kind', (manifestKey, kind) => {
   const path = 'experimental.deploy.host.manifestsTemplate'.split('.')
-  expect(buildSettingRow({ path, document, value: 'x' }, {})).toMatchObject({
+  expect(buildSettingRow({ path, manifestKey, value: 'x' }, {})).toMatchObject({
     title: `Extra host manifests: ${kind}`,
-    secondaryText: document,
+    secondaryText: manifestKey,
   })
 })

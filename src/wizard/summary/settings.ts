@@ -17,52 +17,137 @@ import type { SummaryRow } from './row.ts'
 // Builds the summary's rows for single settings that no answer of the wizard explains. A setting with several
 // manifests is split, so that only the manifests that differ are shown.
 
-/** A value, or one document in a text of manifests. */
+/** What one row shows: a whole setting, or one manifest of a setting that holds several. */
 export interface SettingPart {
   readonly path: Path
-  /** The kind and name of the manifest: `CronJob/backup`. */
-  readonly document?: string
+  /** The kind and name of the manifest: `CronJob/backup`. Unset for a whole setting. */
+  readonly manifestKey?: string
   readonly value: Json | undefined
 }
 
-/** Splits a text into its manifests. Returns none unless they add up to the whole text. */
-function splitIntoManifests({ path, value }: SettingPart): readonly SettingPart[] {
-  if (typeof value !== 'string') return []
-  const items = splitSettingIntoItems(path.join('.'), value)
-  const isUnique = new Set(items.map(({ key }) => key)).size === items.length
-  // Joined manifests have no leading `---`, and end in a line break.
-  const normalisedText = value.replace(/^---\n/, '').replace(/\n?$/, '\n')
-  if (!isUnique || joinItems(path.join('.'), items) !== normalisedText) return []
-  return items.map(({ key, elements }) => ({ path, document: key, value: elements[0] }))
+/** Ends the kind in `Kind/name`. The kind is also cut at a line break, so that a title has one line. */
+const kindEndPattern = /[/\n]/
+
+/** Builds the row for a setting or manifest. */
+export function buildSettingRow(setting: SettingPart, defaults: JsonObject): SummaryRow {
+  const { path, manifestKey, value } = setting
+  const field = findFormField(path)
+  const row = {
+    id: getSettingPartId(setting),
+    title: formatRowTitle(setting, field),
+    valueText: value === undefined ? describeUnsetValue(path, defaults) : formatSettingValue(value),
+    stepId: field?.stepId ?? 'settings',
+    path,
+    isCode: value !== undefined && typeof value !== 'boolean',
+  }
+  // Without a field, the title already shows the path.
+  return field ? { ...row, secondaryText: manifestKey ?? formatPath(path) } : row
 }
 
-export const getSettingPartId = ({ path, document }: Omit<SettingPart, 'value'>): string =>
-  JSON.stringify([path, document])
-
-function indexParts(setting: SettingPart): ReadonlyMap<string, SettingPart> {
-  const documents = splitIntoManifests(setting)
-  return new Map((documents.length > 0 ? documents : [setting]).map((part) => [getSettingPartId(part), part]))
+export function getSettingPartId({ path, manifestKey }: Omit<SettingPart, 'value'>): string {
+  return JSON.stringify([path, manifestKey])
 }
 
 /**
- * Lists the parts of `actual` that differ from `expected`. Parts that `actual` lacks have the value
- * undefined.
+ * Lists the settings and manifests of `actual` that differ from `expected`. Whatever `actual` lacks is listed
+ * with the value undefined.
  */
-export const listDifferingParts = (expected: JsonObject, actual: JsonObject): readonly SettingPart[] =>
-  diffValues(expected, actual).flatMap(({ path, before, after }) => {
-    const [oldParts, newParts] = [indexParts({ path, value: before }), indexParts({ path, value: after })]
-    const parts = [...new Map([...oldParts, ...newParts])]
-      .filter(([id]) => !isSameJson(oldParts.get(id)?.value, newParts.get(id)?.value))
-      .map(([id, part]) => ({ ...part, value: newParts.get(id)?.value }))
-    // The same documents may be in another order.
-    return parts.length > 0 ? parts : { path, value: after }
+export function listDifferingParts(expected: JsonObject, actual: JsonObject): readonly SettingPart[] {
+  return diffValues(expected, actual).flatMap(({ path, before: expectedValue, after: actualValue }) => {
+    const actualSetting = { path, value: actualValue }
+    const differences = compareManifests({ path, value: expectedValue }, actualSetting)
+    // If the same manifests are merely in another order, the whole setting is listed.
+    return differences.length > 0 ? differences : [actualSetting]
   })
+}
 
-function findComponentName(path: Path): string | null {
-  // `controlPlane.coredns.…`
-  if (path[1] === 'coredns') return 'CoreDNS'
-  // `controlPlane.backingStore.etcd.…`
-  return path[2] === 'etcd' ? 'etcd' : null
+/** Lists the changed and removed manifests, and then the added ones. */
+function compareManifests(expectedSetting: SettingPart, actualSetting: SettingPart): readonly SettingPart[] {
+  const expectedById = indexManifests(expectedSetting)
+  const actualById = indexManifests(actualSetting)
+  const differences: SettingPart[] = []
+  for (const [id, expected] of expectedById) {
+    const actualValue = actualById.get(id)?.value
+    if (!isSameJson(expected.value, actualValue)) differences.push({ ...expected, value: actualValue })
+  }
+  for (const [id, actual] of actualById) {
+    const isAdded = !expectedById.has(id) && actual.value !== undefined
+    if (isAdded) differences.push(actual)
+  }
+  return differences
+}
+
+/** Returns the manifests of a setting by row ID. A setting that cannot be split is its own only entry. */
+function indexManifests(setting: SettingPart): ReadonlyMap<string, SettingPart> {
+  const manifests = splitIntoManifests(setting)
+  const entries = manifests.length > 0 ? manifests : [setting]
+  return new Map(entries.map((entry) => [getSettingPartId(entry), entry]))
+}
+
+/**
+ * Splits a text into its manifests. Returns none unless their keys are unique and they add up to the whole
+ * text.
+ */
+function splitIntoManifests({ path, value }: SettingPart): readonly SettingPart[] {
+  if (typeof value !== 'string') return []
+  const manifests = splitSettingIntoItems(path.join('.'), value)
+  const areKeysUnique = new Set(manifests.map(({ key }) => key)).size === manifests.length
+  // Joined manifests have no leading `---`, and end in a line break.
+  const normalisedText = value.replace(/^---\n/, '').replace(/\n?$/, '\n')
+  if (!areKeysUnique || joinItems(path.join('.'), manifests) !== normalisedText) return []
+  return manifests.map(({ key, elements: [manifestText] }) => ({
+    path,
+    manifestKey: key,
+    value: manifestText,
+  }))
+}
+
+interface FormField {
+  readonly title: string
+  readonly path: Path
+  readonly stepId: string
+}
+
+/**
+ * Finds the first field that edits a setting or a parent of it. Fields with a lens are skipped, because they
+ * edit only part of a value.
+ */
+function findFormField(settingPath: Path): FormField | null {
+  for (const { entry, stepId } of findFormLocations(settingPath)) {
+    const isField = entry && 'path' in entry
+    if (!isField || entry.lens) continue
+    const path = entry.path.split('.')
+    if (isPathPrefix(path, settingPath)) return { title: entry.title, path, stepId }
+  }
+  return null
+}
+
+/**
+ * Starts with the field's title, or else the path. The keys below the field and the kind of the manifest
+ * follow: `Extra host manifests: CronJob`.
+ */
+function formatRowTitle({ path, manifestKey }: SettingPart, field: FormField | null): string {
+  const titleParts: string[] = []
+  if (field) {
+    const keysBelowField = path.slice(field.path.length)
+    titleParts.push(withComponentPrefix(translate(field.title), path), ...keysBelowField)
+  } else {
+    titleParts.push(formatPath(path))
+  }
+  const manifestKind = manifestKey?.split(kindEndPattern, 1)[0]
+  if (manifestKind !== undefined) titleParts.push(manifestKind)
+  return titleParts.join(': ')
+}
+
+function describeUnsetValue(path: Path, defaults: JsonObject): string {
+  const defaultValue = getAtPath(defaults, path) ?? ''
+  const hasScalarDefault = defaultValue !== '' && typeof defaultValue !== 'object'
+  return hasScalarDefault ? t`${formatSettingValue(defaultValue)} (chart default)` : t`Not set`
+}
+
+export function formatSettingValue(value: Json): string {
+  if (typeof value !== 'boolean') return dumpYamlFragment(value)
+  return value ? t`On` : t`Off`
 }
 
 /**
@@ -74,35 +159,8 @@ export function withComponentPrefix(title: string, path: Path): string {
   return component === null || title.includes(component) ? title : `${component}: ${title}`
 }
 
-export function formatSettingValue(value: Json): string {
-  if (typeof value !== 'boolean') return dumpYamlFragment(value)
-  return value ? t`On` : t`Off`
-}
-
-/** Builds the row for a setting. Its title is that of the setting's field, or else its path. */
-export function buildSettingRow(part: SettingPart, defaults: JsonObject): SummaryRow {
-  const { path, document, value } = part
-  const [field] = findFormLocations(path).flatMap(({ entry, stepId }) =>
-    entry && 'path' in entry && !entry.lens && isPathPrefix(entry.path.split('.'), path)
-      ? { ...entry, step: stepId }
-      : [],
-  )
-  const extraKeys = field ? path.slice(field.path.split('.').length) : []
-  const title = field ? withComponentPrefix(translate(field.title), path) : formatPath(path)
-  const defaultValue = getAtPath(defaults, path) ?? ''
-  const unsetText =
-    defaultValue === '' || typeof defaultValue === 'object'
-      ? t`Not set`
-      : t`${formatSettingValue(defaultValue)} (chart default)`
-  // The `Kind` of `Kind/name`.
-  const manifestKind = document?.split(/[/\n]/, 1) ?? []
-  return {
-    id: getSettingPartId(part),
-    title: [title, ...extraKeys, ...manifestKind].join(': '),
-    valueText: value === undefined ? unsetText : formatSettingValue(value),
-    ...(field && { secondaryText: document ?? formatPath(path) }),
-    stepId: field?.step ?? 'settings',
-    path,
-    isCode: value !== undefined && typeof value !== 'boolean',
-  }
+/** Recognises the paths below `controlPlane.coredns` and `controlPlane.backingStore.etcd`. */
+function findComponentName([, section, subsection]: Path): string | null {
+  if (section === 'coredns') return 'CoreDNS'
+  return subsection === 'etcd' ? 'etcd' : null
 }

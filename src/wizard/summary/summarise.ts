@@ -20,14 +20,12 @@ import { listDifferingParts, type SettingPart, buildSettingRow } from './setting
 import type { Config } from '../../core/config.ts'
 
 // Summarises a config for a reviewer. It lists the answers that the user gave in the wizard, and under "Also
-// set" every setting that those answers do not explain.
-//
-// A row's `words` are its value as text. A row that `isImplied` follows from others, and is hidden.
+// set" every setting that those answers do not explain. An answer that follows from other answers or from the
+// starting point is marked `isImplied`, and is not listed.
 
 /** A config described in the terms of the form, without secrets. */
 export interface ConfigSummary {
   readonly title: string
-  /** Number of virtual clusters. */
   readonly count: number
   readonly answers: readonly SummaryRow[]
   /**
@@ -40,55 +38,16 @@ export interface ConfigSummary {
   readonly defaults: JsonObject
 }
 
-/**
- * Orders the answers by step, and starts each step with a row that has its summary from the list of steps.
- */
-const withStepRows = (input: FormState, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
-  steps.flatMap(({ id: step, title, needsHost }) => {
-    const stepAnswers = answers.filter((row) => row.stepId === step)
-    const isSkippedWithoutHost = needsHost && resolveDeploymentMode(input.config) !== null
-    const hasStepRow = !['start', 'install', 'pods-and-image'].includes(step) && !isSkippedWithoutHost
-    if (!hasStepRow) return stepAnswers
-    const words = summariseStep(step, input.view, input.config)
-    const note = stepAnswers
-      .map(({ summaryOptions }) => summaryOptions?.formatStepNote?.(input) ?? '')
-      .join('')
-    return [
-      { id: `step/${step}`, stepId: step, title: translate(title), valueText: words, secondaryText: note },
-      ...stepAnswers.map((row) => (row.valueText === words ? { ...row, isImplied: true } : row)),
-    ]
-  })
-
-/**
- * Checks whether the user has edited a manifest of the question `id`, so that it matches none that a release
- * of the wizard writes.
- */
-function hasEditedManifest(id: string, unexplainedParts: readonly SettingPart[]): boolean {
-  const { ownsItemByListPath = {} } = setUps.find(({ question }) => question?.questionId === id) ?? {}
-  return Object.entries(ownsItemByListPath).some(([ownedPath, isOwned]) =>
-    unexplainedParts.some(
-      ({ path, value }) =>
-        path.join('.') === ownedPath &&
-        typeof value === 'string' &&
-        !isUneditedManifest(value) &&
-        splitSettingIntoItems(ownedPath, value).some((item) => isOwned(item, {})),
-    ),
-  )
+interface SummarySection {
+  readonly title: string
+  readonly rows: readonly SummaryRow[]
 }
 
-/**
- * Drops the host facts and the running release, and infers the starting point, so that sender and recipient
- * of a link see the same summary.
- */
-function asNewCluster(config: Config): Config {
-  const newClusterConfig = {
-    ...config,
-    host: null,
-    release: { ...config.release, isUpgrade: false },
-    cluster: { ...config.cluster, previous: null },
-  }
-  return { ...newClusterConfig, start: { ...findNearestStart(newClusterConfig), text: '' } }
-}
+/** The other wizard steps each start with a "step row", which repeats their text from the list of steps. */
+const stepIdsWithoutStepRow: ReadonlySet<string> = new Set(['start', 'install', 'pods-and-image'])
+
+/** The wizard steps whose rows appear under the heading "Installation". */
+const installationStepIds: ReadonlySet<string> = new Set(['start', 'host', 'install', 'findings'])
 
 /**
  * Summarises a config. Changing any value changes the summary, except for replacing one secret with another.
@@ -98,59 +57,164 @@ export function summariseConfig(
   { getCatalog, renderManifests }: LoadedCharts,
 ): ConfigSummary {
   const charts = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
-  const { config } = redactConfig({ ...fullConfig, text: '', invalidText: null, aside: [] })
-  const input = buildFormState(asNewCluster(config), charts)
+  const config = withoutDraftsAndSecrets(fullConfig)
+  const state = buildFormState(asNewCluster(config), charts)
+  const values = state.view.minimalOverrides
+  const { defaults } = state.catalog
 
-  // Replay the answers. What still differs afterwards is not explained by them.
-  const { result, rows } = replayAnswers(input, charts)
-  const unexplainedParts = listDifferingParts(result.view.minimalOverrides, input.view.minimalOverrides)
+  // Replay the answers on the starting point. What still differs afterwards is not explained by the answers.
+  const { result: replayedState, rows: replayedRows } = replayAnswers(state, charts)
+  const unexplainedSettings = listDifferingParts(replayedState.view.minimalOverrides, values)
 
-  // Show implied answers too if they are always stated, or if another answer of their group
-  // (`listedWithGroup`) is shown.
-  const statedGroups = new Set(
-    rows.flatMap(({ summaryOptions, isImplied }) =>
-      isImplied ? [] : (summaryOptions?.listedWithGroup ?? []),
-    ),
-  )
-  const answers = rows.map((row) => {
-    if (hasEditedManifest(row.id, unexplainedParts))
-      return {
-        ...row,
-        isImplied: false,
-        valueText: t`Your own manifest, under "Also set"`,
-        secondaryText: row.valueText,
-      }
-    const { isAlwaysListed, listedWithGroup = '' } = row.summaryOptions ?? {}
-    return !row.isCode && (isAlwaysListed || statedGroups.has(listedWithGroup))
-      ? { ...row, isImplied: false }
-      : row
-  })
-  const { defaults } = input.catalog
+  const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
+  const installationRows = buildFactRows({ ...config, start: state.config.start })
   const names = listReleaseNames(config)
   return {
     title: names.join(', '),
     count: names.length,
-    answers: [...withStepRows(input, answers), ...buildFactRows({ ...config, start: input.config.start })],
-    alsoSet: unexplainedParts.map((part) => buildSettingRow(part, defaults)),
-    values: input.view.minimalOverrides,
+    answers: [...withStepRows(state, answerRows), ...installationRows],
+    alsoSet: unexplainedSettings.map((setting) => buildSettingRow(setting, defaults)),
+    values,
     defaults,
   }
 }
 
-function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
-  if (['start', 'host', 'install', 'findings'].includes(stepId)) return t`Installation`
-  const isOptional = steps.find((other) => other.id === stepId)?.isOptional
-  return isOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
-}
-
-/** Groups the rows to show under their headings. */
-export function groupSummaryRows({
-  answers,
-  alsoSet,
-}: ConfigSummary): readonly { readonly title: string; readonly rows: readonly SummaryRow[] }[] {
+/** Groups the rows to list under their headings. Empty sections are left out. */
+export function groupSummaryRows(summary: ConfigSummary): readonly SummarySection[] {
+  const listedAnswers = summary.answers.filter((row) => !row.isImplied)
   const answerSections = [t`Control plane`, t`Operation`, t`Installation`].map((title) => ({
     title,
-    rows: answers.filter((row) => !row.isImplied && getSectionTitle(row) === title),
+    rows: listedAnswers.filter((row) => getSectionTitle(row) === title),
   }))
-  return [...answerSections, { title: t`Also set`, rows: alsoSet }].filter(({ rows }) => rows.length > 0)
+  const sections = [...answerSections, { title: t`Also set`, rows: summary.alsoSet }]
+  return sections.filter(({ rows }) => rows.length > 0)
+}
+
+function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
+  if (installationStepIds.has(stepId)) return t`Installation`
+  const isStepOptional = steps.find((step) => step.id === stepId)?.isOptional
+  return isStepOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
+}
+
+/** Redacts the secrets, and drops the text of the editor and the saved earlier answers (`aside`). */
+function withoutDraftsAndSecrets(config: Config): Config {
+  return redactConfig({ ...config, text: '', invalidText: null, aside: [] }).config
+}
+
+/**
+ * Drops the host facts and the running release, and infers the starting point from the values, so that sender
+ * and recipient of a link see the same summary.
+ */
+function asNewCluster(config: Config): Config {
+  const newClusterConfig = {
+    ...config,
+    host: null,
+    release: { ...config.release, isUpgrade: false },
+    cluster: { ...config.cluster, previous: null },
+  }
+  // The replay generates the file of the starting point itself, so no text is needed here.
+  const startingPoint = { ...findNearestStart(newClusterConfig), text: '' }
+  return { ...newClusterConfig, start: startingPoint }
+}
+
+/**
+ * Points out the answers whose manifest the user has edited. Also lists an implied answer if its question is
+ * always listed, or if another answer of its group is listed.
+ */
+function refineAnswerRows(
+  rows: readonly SummaryRow[],
+  unexplainedSettings: readonly SettingPart[],
+): readonly SummaryRow[] {
+  const listedGroups = collectListedGroups(rows)
+  return rows.map((row) => {
+    if (hasEditedManifest(row.id, unexplainedSettings)) return toEditedManifestRow(row)
+    return shouldListEvenIfImplied(row, listedGroups) ? { ...row, isImplied: false } : row
+  })
+}
+
+function collectListedGroups(rows: readonly SummaryRow[]): ReadonlySet<string> {
+  const groups = new Set<string>()
+  for (const { summaryOptions, isImplied } of rows) {
+    const group = summaryOptions?.listedWithGroup
+    if (group !== undefined && !isImplied) groups.add(group)
+  }
+  return groups
+}
+
+function shouldListEvenIfImplied(
+  { isCode, summaryOptions = {} }: SummaryRow,
+  listedGroups: ReadonlySet<string>,
+): boolean {
+  // A code row shows a field. It carries the options of its question, but they apply only to the answer.
+  if (isCode) return false
+  const { isAlwaysListed, listedWithGroup: group } = summaryOptions
+  if (isAlwaysListed) return true
+  return group !== undefined && listedGroups.has(group)
+}
+
+function toEditedManifestRow(row: SummaryRow): SummaryRow {
+  return {
+    ...row,
+    isImplied: false,
+    valueText: t`Your own manifest, under "Also set"`,
+    secondaryText: row.valueText,
+  }
+}
+
+/**
+ * Checks whether the user has edited a manifest that a question generates, such as the CronJob for backups,
+ * so that no version of the wizard would write it like this.
+ */
+function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingPart[]): boolean {
+  // A set-up is a feature that takes several settings. For each setting, it can tell which manifests are its
+  // own.
+  const setUp = setUps.find(({ question }) => question?.questionId === questionId)
+  const noOtherValues = {}
+  for (const [dottedPath, belongsToSetUp] of Object.entries(setUp?.ownsItemByListPath ?? {})) {
+    for (const { path, value } of unexplainedSettings) {
+      if (path.join('.') !== dottedPath) continue
+      if (typeof value !== 'string' || isUneditedManifest(value)) continue
+      const manifests = splitSettingIntoItems(dottedPath, value)
+      if (manifests.some((manifest) => belongsToSetUp(manifest, noOtherValues))) return true
+    }
+  }
+  return false
+}
+
+/** Orders the answers by wizard step, and puts the step row in front of each step's answers. */
+function withStepRows(state: FormState, answerRows: readonly SummaryRow[]): readonly SummaryRow[] {
+  const rows: SummaryRow[] = []
+  for (const step of steps) {
+    const stepAnswers = answerRows.filter((row) => row.stepId === step.id)
+    const lacksRequiredHost = step.needsHost && resolveDeploymentMode(state.config) !== null
+    if (stepIdsWithoutStepRow.has(step.id) || lacksRequiredHost) {
+      rows.push(...stepAnswers)
+      continue
+    }
+    const stepRow = buildStepRow(step, stepAnswers, state)
+    rows.push(stepRow)
+    for (const row of stepAnswers) {
+      const isRepeatOfStepRow = row.valueText === stepRow.valueText
+      rows.push(isRepeatOfStepRow ? { ...row, isImplied: true } : row)
+    }
+  }
+  return rows
+}
+
+function buildStepRow(
+  { id, title }: (typeof steps)[number],
+  stepAnswers: readonly SummaryRow[],
+  state: FormState,
+): SummaryRow {
+  const valueText = summariseStep(id, state.view, state.config)
+  const secondaryTexts = stepAnswers.map(
+    ({ summaryOptions }) => summaryOptions?.formatStepNote?.(state) ?? '',
+  )
+  return {
+    id: `step/${id}`,
+    stepId: id,
+    title: translate(title),
+    valueText,
+    secondaryText: secondaryTexts.join(''),
+  }
 }

@@ -49,8 +49,8 @@ export function regenerateStartingPoint(
   const isSamePreset = selection.presetId === config.start.presetId
   // The same preset keeps the user's backing store, whereas another preset brings its own.
   const userChoices = isSamePreset
-    ? { own: userValues, store: readStoreId(config.overrides) }
-    : { own: userValues }
+    ? { userValues, store: readStoreId(config.overrides) }
+    : { userValues }
   const patchedConfig = apply(config, patch)
   const newPreset = writeStartingPoint(selection, patchedConfig, userChoices)
   const oldPresetValues = isSamePreset ? reconstructGeneratedValues(config, baseline, userValues) : baseline
@@ -147,7 +147,7 @@ function listGeneratedStoreSettings(
   const store = readStoreId(config.overrides)
   const isStoreSwitched = store !== readStoreId(parseStartValues(config.start.text))
   if (!isStoreSwitched) return []
-  const presetValues = buildStartingValues(config.start, config, { own: userValues, store })
+  const presetValues = buildStartingValues(config.start, config, { userValues, store })
   return diffValues(baseline, presetValues).filter(
     ({ path, before: baselineValue, after: presetValue }) =>
       baselineValue === undefined && isSameJson(getAtPath(config.overrides, path), presetValue),

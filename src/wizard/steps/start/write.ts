@@ -26,9 +26,9 @@ import { withBackingStore } from '../backing-store/with-store.ts'
 import type { AppliedStartingPoint, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
-// Generates the values and the commented values file of a starting point: a ready-made configuration, or
-// preset, such as "Highly available". The file is merged from layers: the preset, then OpenShift's settings
-// if needed, then the selected options.
+// Generates the values and the commented values file of a starting point, which is a ready-made configuration
+// such as "Highly available". The values are merged from layers: the preset (the base values of the starting
+// point), then OpenShift's settings if needed, then the selected options.
 
 /**
  * The IDs of the preset and options that are selected on the Start step. There is no preset if the values
@@ -36,46 +36,28 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
  */
 export type StartChoice = Pick<AppliedStartingPoint, 'presetId' | 'presetOptions'>
 
-/** The merged values of several layers, with their comments and the values to ask for. */
-interface MergedLayers {
-  readonly values: JsonObject
-  readonly comments: readonly FileComment[]
-  readonly asks: readonly Path[]
-}
-
-/** Collects the facts of a config that generated values depend on. */
-export function buildPresetInput({ release, chart, cluster, host }: Config): PresetInput {
-  const clusterFacts = { cluster, host: host?.isVirtual ? null : host }
-  return {
-    releaseName: release.name,
-    namespace: release.namespace,
-    chartMinor: chart,
-    platform: cluster.platform,
-    zoneCount: cluster.zones,
-    storageClass: choosePresetStorageClass(clusterFacts),
-    hasUsableDefaultStorageClass: hasUsableDefaultClass(clusterFacts),
-  }
-}
-
-const hasHost = ({ presetId }: StartChoice): boolean => !hostlessPresets.some(({ id }) => id === presetId)
-
-/** Lists the selected options. They all concern a host cluster, so Standalone and Docker have none. */
-const listChosenOptions = (choice: StartChoice): typeof availablePresetOptions =>
-  hasHost(choice) ? availablePresetOptions.filter(({ id }) => choice.presetOptions.includes(id)) : []
-
-/** Returns null for unknown presets, and for values from a file. */
-const findPresetLayer = ({ presetId }: StartChoice): PresetValuesLayer | null =>
-  presetId !== null && Object.hasOwn(presetLayers, presetId) ? presetLayers[presetId as PresetId] : null
-
-/** What the user has chosen in later steps. */
-interface UserChoices {
-  /** The settings of the user, which layers take into account. */
-  readonly own?: JsonObject
-  /** Replaces the store of the preset. */
+/** What the user has changed in later steps, to which the starting point adapts. */
+interface UserChanges {
+  readonly userValues?: JsonObject
+  /** Replaces the backing store of the preset. */
   readonly store?: Store
 }
 
-const storeComments = [
+interface MergedLayers {
+  readonly values: JsonObject
+  readonly comments: readonly FileComment[]
+  /** The settings that get a to-do comment, which asks the user to enter a value. */
+  readonly pathsToFillIn: readonly Path[]
+}
+
+type CommentsByDottedPath = Readonly<Record<string, string>>
+
+interface FileContent extends Pick<MergedLayers, 'values' | 'pathsToFillIn'> {
+  readonly heading: string
+  readonly commentsByPath: CommentsByDottedPath
+}
+
+const backingStoreComments = [
   ...embeddedEtcdComments,
   fileComments.etcd,
   fileComments.oneMemberPerNode,
@@ -83,46 +65,6 @@ const storeComments = [
   fileComments.ownEtcd,
   fileComments.etcdSecret,
 ]
-
-/** Adapts a preset to the user's store and distribution. */
-const adaptPresetLayer = (
-  presetLayer: PresetValuesLayer,
-  { own: userValues = {}, store }: UserChoices,
-): PresetValuesLayer => ({
-  ...presetLayer,
-  buildValues: (presetInput, baseValues) => {
-    const presetValues = withDnsBudget(
-      presetLayer.buildValues(presetInput, baseValues),
-      presetInput.chartMinor,
-    )
-    const values = store ? withBackingStore(presetValues, store, presetInput) : presetValues
-    return readDistroId(userValues) === 'k8s'
-      ? values
-      : unsetAtPath(values, ['controlPlane', 'distro', 'k8s'])
-  },
-  comments: [...storeComments, ...presetLayer.comments],
-})
-
-function mergeLayers(choice: StartChoice, presetInput: PresetInput, userChoices: UserChoices): MergedLayers {
-  const presetLayer = findPresetLayer(choice)
-  const layers: PresetValuesLayer[] = []
-  if (presetLayer) layers.push(adaptPresetLayer(presetLayer, userChoices))
-  if (presetLayer && presetInput.platform === 'openshift') layers.push(openshiftLayer)
-  for (const { id } of listChosenOptions(choice)) layers.push(presetOptionLayers[id])
-
-  let values: JsonObject = {}
-  const comments: FileComment[] = []
-  const asks: Path[] = []
-  for (const layer of layers) {
-    // Each layer sees the values of the earlier layers, and those of the user.
-    const baseValues = mergeValuesFiles([values, userChoices.own ?? {}])
-    values = mergeValuesFiles([values, layer.buildValues(presetInput, baseValues)])
-    const platformComments = layer.commentsByPlatform?.[presetInput.platform ?? 'other'] ?? []
-    comments.push(...layer.comments, ...platformComments)
-    asks.push(...(layer.pathsToFillIn ?? []))
-  }
-  return { values, comments, asks }
-}
 
 export const platformHeadingSuffixes: Readonly<Record<Platform, string>> = {
   eks: ' on Amazon EKS',
@@ -137,105 +79,203 @@ export const platformHeadingSuffixes: Readonly<Record<Platform, string>> = {
   other: '',
 }
 
-const deploymentModeNames: Readonly<Record<DeploymentMode, string>> = {
+const deploymentModeHeadingSuffixes: Readonly<Record<DeploymentMode, string>> = {
   standalone: ', Standalone',
   docker: ' in Docker',
-}
-
-/** Builds the comment lines at the top of the file. */
-function buildHeading(choice: StartChoice, { chartMinor, platform }: PresetInput): string {
-  const preset = allPresets.find(({ id }) => id === choice.presetId)
-  const platformSuffix = preset?.deploymentMode
-    ? deploymentModeNames[preset.deploymentMode]
-    : platformHeadingSuffixes[platform ?? 'other']
-  const lines = [
-    preset ? `${preset.title}${platformSuffix}, vCluster ${chartMinor}` : '',
-    listChosenOptions(choice)
-      .map(({ title }) => title)
-      .join('. '),
-  ]
-  return lines
-    .filter((line) => line !== '')
-    .map((line) => formatComment(line, 0))
-    .join('')
-}
-
-const indent = (text: string, depth: number): string => text.replaceAll(/^(?=.)/gm, '  '.repeat(depth))
-
-const formatComment = (text: string, depth: number): string =>
-  indent(`${wrapComment(text, 2 * depth).join('\n')}\n`, depth)
-
-/** Returns the comments that are true for these values, by the dotted path of their key. */
-const collectComments = ({ values, comments }: MergedLayers): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    comments.flatMap(({ above, getText }) => {
-      const text = getText(values)
-      return text === null ? [] : [[above.join('.'), text]]
-    }),
-  )
-
-/** Formats values as YAML in key order, with comments above their keys. */
-function formatYaml(
-  values: JsonObject,
-  comments: Readonly<Record<string, string>>,
-  pathPrefix = '',
-  depth = 0,
-): string {
-  return Object.entries(values)
-    .map(([key, value]) => {
-      const path = `${pathPrefix}${key}`
-      const comment = Object.hasOwn(comments, path) ? formatComment(comments[path] ?? '', depth) : ''
-      const hasNestedComments = Object.keys(comments).some((other) => other.startsWith(`${path}.`))
-      const text =
-        hasNestedComments && isObject(value)
-          ? `${indent(key, depth)}:\n${formatYaml(value, comments, `${path}.`, depth + 1)}`
-          : `${indent(dumpYamlFragment({ [key]: value }), depth)}\n`
-      return comment + text
-    })
-    .join('')
 }
 
 /** The comment for a file without values. It stays true whatever is added below. */
 const defaultsComment =
   '# Chart defaults: 1 replica, SQLite, a 5 Gi volume.\n# What you change appears below.\n'
 
-/** Returns only the values of a starting point, which is much faster than writing its file. */
-export const buildStartingValues = (
-  choice: StartChoice,
-  config: Config,
-  userChoices: UserChoices = {},
-): JsonObject => mergeLayers(choice, buildPresetInput(config), userChoices).values
+const firstLinePattern = /^.+/
+const nonEmptyLineStartPattern = /^(?=.)/gm
+const spacesPerLevel = 2
+const cachedFileCount = 8
 
-/** Returns the values of a starting point and the text of its file. */
+/** Returns the text of a starting point's values file, and the values in that file. */
 export function writeStartingPoint(
-  choice: StartChoice,
+  selection: StartChoice,
   config: Config,
-  userChoices: UserChoices = {},
+  userChanges: UserChanges = {},
 ): { text: string; values: JsonObject } {
   const presetInput = buildPresetInput(config)
-  const mergedLayers = mergeLayers(choice, presetInput, userChoices)
-  const { values, asks } = mergedLayers
-  // The first line is revised if its claims do not fit these values.
-  const head = buildHeading(choice, presetInput).replace(/^.+/, (line) => reviseHeading(line, values) ?? line)
-  if (Object.keys(values).length === 0) return { values, text: head === '' ? '' : head + defaultsComment }
+  const { values, comments, pathsToFillIn } = mergeLayers(selection, presetInput, userChanges)
+  const heading = withAccurateTitle(formatHeading(selection, presetInput), values)
+  if (Object.keys(values).length === 0) {
+    return { values, text: heading === '' ? '' : heading + defaultsComment }
+  }
+  const commentsByPath = collectApplicableComments(comments, values)
+  const content: FileContent = { heading, values, commentsByPath, pathsToFillIn }
+  return { values, text: formatFileCached(JSON.stringify(content)) }
+}
+
+/** Returns only the values of a starting point, which is much faster than generating its file. */
+export function buildStartingValues(
+  selection: StartChoice,
+  config: Config,
+  userChanges: UserChanges = {},
+): JsonObject {
+  return mergeLayers(selection, buildPresetInput(config), userChanges).values
+}
+
+/** Collects the facts of a config that generated values depend on. */
+export function buildPresetInput({ release, chart, cluster, host }: Config): PresetInput {
+  // Facts that were read from a virtual cluster do not describe the host cluster.
+  const hostFacts = host?.isVirtual ? null : host
+  const clusterFacts = { cluster, host: hostFacts }
   return {
-    values,
-    text: formatFileCached(JSON.stringify({ head, values, comments: collectComments(mergedLayers), asks })),
+    releaseName: release.name,
+    namespace: release.namespace,
+    chartMinor: chart,
+    platform: cluster.platform,
+    zoneCount: cluster.zones,
+    storageClass: choosePresetStorageClass(clusterFacts),
+    hasUsableDefaultStorageClass: hasUsableDefaultClass(clusterFacts),
   }
 }
 
-interface FileParts extends Pick<MergedLayers, 'values' | 'asks'> {
-  readonly head: string
-  readonly comments: Readonly<Record<string, string>>
+function mergeLayers(
+  selection: StartChoice,
+  presetInput: PresetInput,
+  userChanges: UserChanges,
+): MergedLayers {
+  let values: JsonObject = {}
+  const comments: FileComment[] = []
+  const pathsToFillIn: Path[] = []
+  for (const layer of listLayers(selection, presetInput, userChanges)) {
+    // Each layer sees the values of the earlier layers, and those of the user.
+    const baseValues = mergeValuesFiles([values, userChanges.userValues ?? {}])
+    values = mergeValuesFiles([values, layer.buildValues(presetInput, baseValues)])
+    const platformComments = layer.commentsByPlatform?.[presetInput.platform ?? 'other'] ?? []
+    comments.push(...layer.comments, ...platformComments)
+    pathsToFillIn.push(...(layer.pathsToFillIn ?? []))
+  }
+  return { values, comments, pathsToFillIn }
 }
 
-const cachedFileCount = 8
+function listLayers(
+  selection: StartChoice,
+  { platform }: PresetInput,
+  userChanges: UserChanges,
+): readonly PresetValuesLayer[] {
+  const layers: PresetValuesLayer[] = []
+  const presetLayer = findPresetLayer(selection)
+  if (presetLayer) {
+    layers.push(adaptPresetLayer(presetLayer, userChanges))
+    if (platform === 'openshift') layers.push(openshiftLayer)
+  }
+  for (const { id } of listSelectedOptions(selection)) layers.push(presetOptionLayers[id])
+  return layers
+}
+
+/** Returns null for unknown presets, and for values from a file. */
+function findPresetLayer({ presetId }: StartChoice): PresetValuesLayer | null {
+  const isKnownPreset = presetId !== null && Object.hasOwn(presetLayers, presetId)
+  return isKnownPreset ? presetLayers[presetId as PresetId] : null
+}
+
+/** Lists the selected options. All options concern a host cluster, so Standalone and Docker have none. */
+function listSelectedOptions({
+  presetId,
+  presetOptions: optionIds,
+}: StartChoice): typeof availablePresetOptions {
+  const isHostless = hostlessPresets.some(({ id }) => id === presetId)
+  return isHostless ? [] : availablePresetOptions.filter(({ id }) => optionIds.includes(id))
+}
 
 /**
- * Formats the file, and caches the last results, because one click tries several answers that lead to the
- * same few files. It takes `FileParts` as JSON, so that the cache can compare them.
+ * Gives a preset the disruption budget of CoreDNS where needed, and adapts it to the user's backing store and
+ * Kubernetes distribution.
  */
-const formatFileCached = memoizeRecent((partsJson: string): string => {
-  const { head, values, comments, asks } = JSON.parse(partsJson) as FileParts
-  return markValuesToFill(head + formatYaml(values, comments), values, asks)
+function adaptPresetLayer(
+  presetLayer: PresetValuesLayer,
+  { userValues = {}, store }: UserChanges,
+): PresetValuesLayer {
+  return {
+    ...presetLayer,
+    buildValues: (presetInput, baseValues) => {
+      let values = presetLayer.buildValues(presetInput, baseValues)
+      values = withDnsBudget(values, presetInput.chartMinor)
+      if (store) values = withBackingStore(values, store, presetInput)
+      const usesK8sDistro = readDistroId(userValues) === 'k8s'
+      return usesK8sDistro ? values : unsetAtPath(values, ['controlPlane', 'distro', 'k8s'])
+    },
+    comments: [...backingStoreComments, ...presetLayer.comments],
+  }
+}
+
+/**
+ * Formats the comments at the top of the file: a title such as
+ * `# Highly available on Amazon EKS, vCluster 0.36`, and then the selected options.
+ */
+function formatHeading(selection: StartChoice, { chartMinor, platform }: PresetInput): string {
+  let heading = ''
+  const preset = allPresets.find(({ id }) => id === selection.presetId)
+  if (preset) {
+    const titleSuffix = preset.deploymentMode
+      ? deploymentModeHeadingSuffixes[preset.deploymentMode]
+      : platformHeadingSuffixes[platform ?? 'other']
+    heading += formatComment(`${preset.title}${titleSuffix}, vCluster ${chartMinor}`)
+  }
+  const optionTitles = listSelectedOptions(selection).map(({ title }) => title)
+  if (optionTitles.length > 0) heading += formatComment(optionTitles.join('. '))
+  return heading
+}
+
+/** Drops the preset's name from a heading if the values contradict it, as 3 replicas contradict "Small". */
+function withAccurateTitle(heading: string, values: JsonObject): string {
+  return heading.replace(firstLinePattern, (titleLine) => reviseHeading(titleLine, values) ?? titleLine)
+}
+
+function collectApplicableComments(
+  comments: readonly FileComment[],
+  values: JsonObject,
+): CommentsByDottedPath {
+  const commentsByPath: Record<string, string> = {}
+  for (const { above: keyPath, getText } of comments) {
+    const text = getText(values)
+    if (text !== null) commentsByPath[keyPath.join('.')] = text
+  }
+  return commentsByPath
+}
+
+/**
+ * Formats a values file. The last results are cached, because handling one click generates the same few files
+ * several times. The argument is a `FileContent` as JSON, so that the cache can compare it as a string.
+ */
+const formatFileCached = memoizeRecent((contentJson: string): string => {
+  const { heading, values, commentsByPath, pathsToFillIn } = JSON.parse(contentJson) as FileContent
+  const textWithoutTodos = heading + formatYaml(values, commentsByPath)
+  return markValuesToFill(textWithoutTodos, values, pathsToFillIn)
 }, cachedFileCount)
+
+/** Formats values as YAML in key order, with comments above their keys. */
+function formatYaml(values: JsonObject, commentsByPath: CommentsByDottedPath, parentPath: Path = []): string {
+  const depth = parentPath.length
+  const commentedPaths = Object.keys(commentsByPath)
+  let text = ''
+  for (const [key, value] of Object.entries(values)) {
+    const path = [...parentPath, key]
+    const dottedPath = path.join('.')
+    if (commentedPaths.includes(dottedPath)) text += formatComment(commentsByPath[dottedPath] ?? '', depth)
+    const hasNestedComments = commentedPaths.some((commentedPath) =>
+      commentedPath.startsWith(`${dottedPath}.`),
+    )
+    if (hasNestedComments && isObject(value)) {
+      text += `${indent(key, depth)}:\n${formatYaml(value, commentsByPath, path)}`
+    } else {
+      text += `${indent(dumpYamlFragment({ [key]: value }), depth)}\n`
+    }
+  }
+  return text
+}
+
+function formatComment(text: string, depth = 0): string {
+  const commentLines = wrapComment(text, spacesPerLevel * depth)
+  return indent(`${commentLines.join('\n')}\n`, depth)
+}
+
+function indent(text: string, depth: number): string {
+  return text.replaceAll(nonEmptyLineStartPattern, ' '.repeat(spacesPerLevel * depth))
+}

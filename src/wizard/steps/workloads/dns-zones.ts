@@ -18,193 +18,248 @@ import { volumeOrder } from '../access/flags.ts'
 import { writeZoneFile, dnsZoneRows, parseZoneFile } from './zone-file.ts'
 
 // The field "DNS zones of your company", which makes CoreDNS forward domains to the user's own DNS servers.
-// The zones are written to a file that CoreDNS imports. That file is kept in a ConfigMap or, for embedded
-// CoreDNS, in a pod annotation.
+// The forwarding rules are server blocks in a file that CoreDNS imports. That file is kept in a ConfigMap or,
+// for embedded CoreDNS, in a pod annotation that is mounted as a file.
 //
 // The default Corefile of every chart imports /etc/coredns/custom/*.server, so zones need no overwriteConfig.
 // Sources: loft-sh/vcluster chart/templates/_coredns.tpl@v0.20.0, pkg/coredns/template.go@v0.36.1.
-const customFolder = '/etc/coredns/custom'
+
+const importedFolder = '/etc/coredns/custom'
 const fileName = 'zones.server'
-const zonesName = 'dns-zones'
+const annotationName = 'dns-zones'
+const volumeName = 'dns-zones'
 const corednsPath = 'controlPlane.coredns'
 const annotationsPath = 'controlPlane.statefulSet.pods.annotations'
 const volumesPath = 'controlPlane.statefulSet.persistence.addVolumes'
 const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 const configMapKey = 'ConfigMap/coredns-custom'
+const dnsPorts = ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol }))
 
-/** The setting in which the zone file is kept, and how to read and write it there. */
-interface ZoneFileStorage {
+/** The setting in which the file with the zones is kept. */
+interface FileStorage {
   readonly path: string
-  readonly read: (settingValue: Json | undefined) => Json | undefined
-  readonly write: (settingValue: Json | undefined, file: string | undefined) => Json | undefined
+  readonly readFileText: (settingValue: Json | undefined) => Json | undefined
+  /** Returns the new value of the setting. Without `fileText`, the file is removed. */
+  readonly withFileText: (settingValue: Json | undefined, fileText: string | undefined) => Json | undefined
 }
 
-function withKey(map: Json | undefined, key: string, text: string | undefined): JsonObject | undefined {
-  const entries = Object.entries({ ...asMap(map), [key]: text }).filter(([, value]) => value !== undefined)
-  return entries.length > 0 ? (Object.fromEntries(entries) as JsonObject) : undefined
+/** The rules that one setting of the network policy must contain. */
+interface PolicyRuleList {
+  readonly path: string | null
+  readonly items: readonly Json[]
 }
 
-/** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
-function readConfigMap(manifests: Json | undefined): JsonObject {
-  const [text] =
-    splitSettingIntoItems(initManifestsPath, manifests).findLast(({ key }) => key === configMapKey)
-      ?.elements ?? []
-  const parsedYaml = typeof text === 'string' ? parseYaml(text) : null
-  return parsedYaml?.ok
-    ? asMap(parsedYaml.value)
-    : { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns-custom', namespace: 'kube-system' } }
-}
-
-/** The pods of CoreDNS mount this ConfigMap of the virtual cluster, if it exists. */
-const configMapStorage: ZoneFileStorage = {
+/** The pods of CoreDNS mount the ConfigMap `coredns-custom` of the virtual cluster, if it exists. */
+const configMapStorage: FileStorage = {
   path: initManifestsPath,
-  read: (manifests) => getAtPath(readConfigMap(manifests), ['data', fileName]),
-  write: (manifests, file) => {
-    const configMap = readConfigMap(manifests)
-    const data = withKey(configMap['data'], fileName, file)
-    const item = {
-      key: configMapKey,
-      elements: data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : [],
-    }
-    const values = withDottedValue({}, initManifestsPath, manifests)
-    return getDottedValue(
-      withKeyedItem(values, initManifestsPath, item, [configMapKey, administratorBindingKey]),
-      initManifestsPath,
-    )
-  },
+  readFileText: (manifests) => getAtPath(readConfigMap(manifests), ['data', fileName]),
+  withFileText: withFileInConfigMap,
 }
 
 /**
- * Embedded CoreDNS reads the files of the control plane. An annotation exists before its pod starts, and a
- * change restarts it.
+ * Embedded CoreDNS reads files in the pod of the control plane, where a downward API volume presents the
+ * annotation as a file. An annotation suits this because it is there when the pod starts, and changing it
+ * restarts the pod.
  */
-const annotationStorage: ZoneFileStorage = {
+const annotationStorage: FileStorage = {
   path: annotationsPath,
-  read: (map) => asMap(map)[zonesName],
-  write: (map, file) => withKey(map, zonesName, file),
+  readFileText: (annotations) => asMap(annotations)[annotationName],
+  withFileText: (annotations, fileText) => setOrRemoveKey(annotations, annotationName, fileText),
 }
 
-const isEmbedded = (values: JsonObject): boolean => getDottedValue(values, `${corednsPath}.embedded`) === true
-const chooseStorage = (values: JsonObject): ZoneFileStorage =>
-  isEmbedded(values) ? annotationStorage : configMapStorage
-const readZoneFile = (values: JsonObject, storage: ZoneFileStorage): Json | undefined =>
-  storage.read(getDottedValue(values, storage.path))
-const withZoneFile = (values: JsonObject, storage: ZoneFileStorage, file: string | undefined): JsonObject =>
-  withDottedValue(values, storage.path, storage.write(getDottedValue(values, storage.path), file))
-
-/** Checks whether CoreDNS runs with a Corefile that imports the zones. */
-const importsZones = (values: JsonObject): boolean =>
-  getDottedValue(values, `${corednsPath}.enabled`) !== false &&
-  ['overwriteConfig', 'overwriteManifests']
-    .map((key) => getDottedValue(values, `${corednsPath}.${key}`))
-    .every((text) => typeof text !== 'string' || text === '' || text.includes(customFolder))
-
-const readZones = (values: JsonObject): JsonObject =>
-  importsZones(values) ? parseZoneFile(readZoneFile(values, chooseStorage(values))) : {}
-
-const buildZonesLens = (storage: ZoneFileStorage): Lens => ({
-  partName: zonesName,
-  type: 'string',
-  rowShape: dnsZoneRows,
-  read: (settingValue) => {
-    const zones = parseZoneFile(storage.read(settingValue))
-    return Object.keys(zones).length > 0 ? zones : undefined
-  },
-  write: (settingValue, zones) =>
-    storage.write(settingValue, writeZoneFile(storage.read(settingValue), zones)),
-})
-
+/** One field for each storage. At most one of the fields is shown. */
 export const dnsZoneFields: readonly FieldEntry[] = [configMapStorage, annotationStorage].map((storage) => ({
   path: storage.path,
   lens: buildZonesLens(storage),
   title: 'DNS zones of your company',
   help: 'CoreDNS forwards each zone to its own servers.',
   example: 'corp.example: 10.0.0.2 10.0.0.3',
-  when: (_, { effective }) => importsZones(effective) && chooseStorage(effective) === storage,
+  when: (_, { effective }) => canImportZones(effective) && chooseStorage(effective) === storage,
 }))
 
-const dnsPorts = ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol }))
+const isZonesVolumeItem = ({ key }: { readonly key: string }): boolean => key === volumeName
+const ownsVolumeItemByListPath = { [volumesPath]: isZonesVolumeItem, [mountsPath]: isZonesVolumeItem }
 
-interface RequiredRules {
-  readonly path: string | null
-  readonly items: readonly Json[]
+export const dnsZonesSetUp: SetUp = {
+  ownedPaths: [`${annotationsPath}.${annotationName}`],
+  ownsItemByListPath: { ...ownsVolumeItemByListPath, [initManifestsPath]: ({ key }) => key === configMapKey },
+  updateAfterChange: (before, after) => {
+    const oldValues = before.config.overrides
+    const newValues = moveFileToNewStorage(oldValues, after.config.overrides)
+    return addOrRemoveVolume(oldValues, newValues)
+  },
+  listPostInstallSteps: (values) => {
+    const needsRestart = !isCorednsEmbedded(values) && Object.keys(readServersByZone(values)).length > 0
+    if (!needsRestart) return []
+    return [
+      {
+        id: 'dns-zones',
+        title: t`Load the DNS zones`,
+        note: t`CoreDNS reads the zones only when it starts, and may have started before they existed. Repeat this after you change them.`,
+        commands: [
+          formatCommandText('kubectl rollout restart', 'deployment/coredns', ['--namespace', 'kube-system']),
+        ],
+        runsInVirtualCluster: true,
+      },
+    ]
+  },
 }
 
 /**
- * Adds a rule that allows the DNS servers of the zones. It goes into the network policy's list for the
- * control plane if CoreDNS is embedded, and otherwise into that for workloads.
+ * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule goes into the
+ * list for the control plane if CoreDNS is embedded, and otherwise into the list for workloads.
  */
-export const withZoneServers = <List extends RequiredRules>(
+export function withZoneServers<RuleList extends PolicyRuleList>(
   rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
   values: JsonObject,
-  lists: readonly List[],
-): readonly List[] =>
-  lists.map((list) => {
-    if (list.path !== (isEmbedded(values) ? rulePaths.controlPlaneEgress : rulePaths.workloadEgress))
-      return list
-    const servers = Object.values(readZones(values)).flatMap((serverList) =>
-      typeof serverList === 'string' ? serverList.split(/\s+/) : [],
-    )
-    const peers = [...new Set(servers)].flatMap((server) => {
-      const address = parseIpAddress(server, { isStrict: true })
-      return address ? [{ ipBlock: { cidr: `${server}/${address.addressBits}` } }] : []
-    })
-    return peers.length > 0 ? { ...list, items: [...list.items, { to: peers, ports: dnsPorts }] } : list
-  })
-
-const isZonesItem = ({ key }: { readonly key: string }): boolean => key === zonesName
-const volumeItems = { [volumesPath]: isZonesItem, [mountsPath]: isZonesItem }
-
-/** Adds the volume and the mount that present the annotation to the control plane as a file. */
-function withVolume(values: JsonObject): JsonObject {
-  const file = { path: fileName, fieldRef: { fieldPath: `metadata.annotations['${zonesName}']` } }
-  const addItem = (baseValues: JsonObject, path: string, properties: JsonObject): JsonObject =>
-    withKeyedItem(baseValues, path, { key: zonesName, elements: [{ name: zonesName, ...properties }] }, [
-      zonesName,
-      ...volumeOrder,
-    ])
-  return addItem(addItem(values, volumesPath, { downwardAPI: { items: [file] } }), mountsPath, {
-    mountPath: customFolder,
-    readOnly: true,
+  ruleLists: readonly RuleList[],
+): readonly RuleList[] {
+  const egressPath = isCorednsEmbedded(values) ? rulePaths.controlPlaneEgress : rulePaths.workloadEgress
+  return ruleLists.map((ruleList) => {
+    if (ruleList.path !== egressPath) return ruleList
+    const peers = listDnsServerPeers(values)
+    if (peers.length === 0) return ruleList
+    return { ...ruleList, items: [...ruleList.items, { to: peers, ports: dnsPorts }] }
   })
 }
 
-export const dnsZonesSetUp: SetUp = {
-  ownedPaths: [`${annotationsPath}.${zonesName}`],
-  ownsItemByListPath: { ...volumeItems, [initManifestsPath]: ({ key }) => key === configMapKey },
-  updateAfterChange: ({ config: { overrides: oldValues } }, { config: { overrides: newValues } }) => {
-    // When CoreDNS becomes embedded or stops being so, move the zone file.
-    const oldStorage = chooseStorage(oldValues)
-    const newStorage = chooseStorage(newValues)
-    const file = oldStorage === newStorage ? undefined : readZoneFile(newValues, oldStorage)
-    const values =
-      typeof file === 'string'
-        ? withZoneFile(withZoneFile(newValues, oldStorage, undefined), newStorage, file)
-        : newValues
+/** Returns a network policy peer for each DNS server: `{ ipBlock: { cidr: '10.0.0.2/32' } }`. */
+function listDnsServerPeers(values: JsonObject): readonly JsonObject[] {
+  const serverTexts = Object.values(readServersByZone(values)).filter((text) => typeof text === 'string')
+  const servers = new Set(serverTexts.flatMap((text) => text.split(/\s+/)))
+  const peers: JsonObject[] = []
+  for (const server of servers) {
+    const address = parseIpAddress(server, { isStrict: true })
+    if (address) peers.push({ ipBlock: { cidr: `${server}/${address.addressBits}` } })
+  }
+  return peers
+}
 
-    // The volume that mounts the annotation is added and removed together with it.
-    const hadAnnotation = readZoneFile(oldValues, annotationStorage) !== undefined
-    const hasAnnotation = readZoneFile(values, annotationStorage) !== undefined
-    if (hadAnnotation === hasAnnotation) return values
-    return hasAnnotation
-      ? withVolume(values)
-      : withoutOwnedValues(values, { ownsItemByListPath: volumeItems })
-  },
-  listPostInstallSteps: (values) =>
-    isEmbedded(values) || Object.keys(readZones(values)).length === 0
-      ? []
-      : [
-          {
-            id: 'dns-zones',
-            title: t`Load the DNS zones`,
-            note: t`CoreDNS reads the zones only when it starts, and may have started before they existed. Repeat this after you change them.`,
-            commands: [
-              formatCommandText('kubectl rollout restart', 'deployment/coredns', [
-                '--namespace',
-                'kube-system',
-              ]),
-            ],
-            runsInVirtualCluster: true,
-          },
-        ],
+/** Lets the field edit the zones as a map, although the setting holds them as the text of a file. */
+function buildZonesLens(storage: FileStorage): Lens {
+  return {
+    partName: 'dns-zones',
+    type: 'string',
+    rowShape: dnsZoneRows,
+    read: (settingValue) => {
+      const serversByZone = parseZoneFile(storage.readFileText(settingValue))
+      return Object.keys(serversByZone).length > 0 ? serversByZone : undefined
+    },
+    write: (settingValue, serversByZone) => {
+      const newFileText = writeZoneFile(storage.readFileText(settingValue), serversByZone)
+      return storage.withFileText(settingValue, newFileText)
+    },
+  }
+}
+
+function readServersByZone(values: JsonObject): JsonObject {
+  if (!canImportZones(values)) return {}
+  return parseZoneFile(readStoredFile(values, chooseStorage(values)))
+}
+
+/** Checks whether CoreDNS runs with a Corefile that imports the zones. */
+function canImportZones(values: JsonObject): boolean {
+  if (getDottedValue(values, `${corednsPath}.enabled`) === false) return false
+  return ['overwriteConfig', 'overwriteManifests'].every((key) => {
+    const customText = getDottedValue(values, `${corednsPath}.${key}`)
+    const isOverwritten = typeof customText === 'string' && customText !== ''
+    return !isOverwritten || customText.includes(importedFolder)
+  })
+}
+
+function isCorednsEmbedded(values: JsonObject): boolean {
+  return getDottedValue(values, `${corednsPath}.embedded`) === true
+}
+
+function chooseStorage(values: JsonObject): FileStorage {
+  return isCorednsEmbedded(values) ? annotationStorage : configMapStorage
+}
+
+function readStoredFile(values: JsonObject, storage: FileStorage): Json | undefined {
+  return storage.readFileText(getDottedValue(values, storage.path))
+}
+
+function withStoredFile(values: JsonObject, storage: FileStorage, fileText: string | undefined): JsonObject {
+  const settingValue = storage.withFileText(getDottedValue(values, storage.path), fileText)
+  return withDottedValue(values, storage.path, settingValue)
+}
+
+/** Moves the file when CoreDNS becomes embedded or stops being embedded. */
+function moveFileToNewStorage(oldValues: JsonObject, newValues: JsonObject): JsonObject {
+  const oldStorage = chooseStorage(oldValues)
+  const newStorage = chooseStorage(newValues)
+  if (oldStorage === newStorage) return newValues
+  const fileText = readStoredFile(newValues, oldStorage)
+  if (typeof fileText !== 'string') return newValues
+  const valuesWithoutFile = withStoredFile(newValues, oldStorage, undefined)
+  return withStoredFile(valuesWithoutFile, newStorage, fileText)
+}
+
+/** Adds the volume when the annotation appears, and removes the volume when the annotation disappears. */
+function addOrRemoveVolume(oldValues: JsonObject, newValues: JsonObject): JsonObject {
+  const hadAnnotation = readStoredFile(oldValues, annotationStorage) !== undefined
+  const hasAnnotation = readStoredFile(newValues, annotationStorage) !== undefined
+  if (hadAnnotation === hasAnnotation) return newValues
+  if (hasAnnotation) return withAnnotationVolume(newValues)
+  return withoutOwnedValues(newValues, { ownsItemByListPath: ownsVolumeItemByListPath })
+}
+
+/** Adds the volume and the mount that present the annotation to the control plane as a file. */
+function withAnnotationVolume(values: JsonObject): JsonObject {
+  const downwardApiItem = {
+    path: fileName,
+    fieldRef: { fieldPath: `metadata.annotations['${annotationName}']` },
+  }
+  const volume = { name: volumeName, downwardAPI: { items: [downwardApiItem] } }
+  const mount = { name: volumeName, mountPath: importedFolder, readOnly: true }
+  const sortOrder = [volumeName, ...volumeOrder]
+  const valuesWithVolume = withKeyedItem(
+    values,
+    volumesPath,
+    { key: volumeName, elements: [volume] },
+    sortOrder,
+  )
+  return withKeyedItem(valuesWithVolume, mountsPath, { key: volumeName, elements: [mount] }, sortOrder)
+}
+
+/** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
+function readConfigMap(manifests: Json | undefined): JsonObject {
+  const manifestItems = splitSettingIntoItems(initManifestsPath, manifests)
+  const configMapText = manifestItems.findLast(({ key }) => key === configMapKey)?.elements[0]
+  const parsedYaml = typeof configMapText === 'string' ? parseYaml(configMapText) : null
+  if (parsedYaml?.ok) return asMap(parsedYaml.value)
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'coredns-custom', namespace: 'kube-system' },
+  }
+}
+
+/** Returns the manifests with the file set in the ConfigMap. A ConfigMap without data is removed. */
+function withFileInConfigMap(manifests: Json | undefined, fileText: string | undefined): Json | undefined {
+  const configMap = readConfigMap(manifests)
+  const data = setOrRemoveKey(configMap['data'], fileName, fileText)
+  const configMapTexts = data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : []
+  const sortOrder = [configMapKey, administratorBindingKey]
+  // `withKeyedItem` edits whole values, so the manifests are put into otherwise empty values.
+  const oldValues = withDottedValue({}, initManifestsPath, manifests)
+  const newValues = withKeyedItem(
+    oldValues,
+    initManifestsPath,
+    { key: configMapKey, elements: configMapTexts },
+    sortOrder,
+  )
+  return getDottedValue(newValues, initManifestsPath)
+}
+
+/**
+ * Sets a key of a map, or removes the key if `text` is undefined. Returns undefined instead of an empty map.
+ */
+function setOrRemoveKey(
+  map: Json | undefined,
+  key: string,
+  text: string | undefined,
+): JsonObject | undefined {
+  const entries = Object.entries({ ...asMap(map), [key]: text }).filter(([, value]) => value !== undefined)
+  return entries.length > 0 ? (Object.fromEntries(entries) as JsonObject) : undefined
 }

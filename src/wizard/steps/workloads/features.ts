@@ -5,14 +5,16 @@ import type { QuestionEntry, ConfigCondition } from '../../form/step.ts'
 import { buildSetOrUnsetEdits, defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 
-// The switches of the Workloads step, each of which lets tenants use a feature of the host cluster. Turning a
-// switch on writes the values in `on`. Turning it off removes them, along with the settings in `options`.
-// `also` returns further values that depend on other settings.
+// The switches of the Workloads step, each of which lets tenants use a feature of the host cluster.
 
-const hostClassesPath = 'sync.fromHost.storageClasses.enabled'
-const tenantClassesPath = 'sync.toHost.storageClasses.enabled'
+const hostStorageClassesPath = 'sync.fromHost.storageClasses.enabled'
+const tenantStorageClassesPath = 'sync.toHost.storageClasses.enabled'
 const tenantVolumesPath = 'sync.toHost.persistentVolumes.enabled'
 const allNodesPath = 'sync.fromHost.nodes.selector.all'
+
+const syncsTenantStorageClasses = whenSettingIsTrue(tenantStorageClassesPath)
+const syncsTenantVolumes = whenSettingIsTrue(tenantVolumesPath)
+const syncsAllNodes = whenSettingIsTrue(allNodesPath)
 
 export const ingressSwitch = defineFeatureSwitch({
   questionId: 'ingresses',
@@ -29,34 +31,40 @@ const schedulerConditions = [
 ].map(whenSettingIsTrue)
 
 /**
- * Holds if the value `auto` syncs the host's storage classes. Source: loft-sh/vcluster
- * pkg/config/validation.go@v0.36.1.
+ * vCluster treats `sync.fromHost.storageClasses.enabled: auto` as true under this condition. Source:
+ * loft-sh/vcluster pkg/config/validation.go@v0.36.1.
  */
-const autoSyncsClasses: ConfigCondition = (config, view) =>
-  schedulerConditions.some((isEnabled) => isEnabled(config, view)) &&
-  whenSettingIsTrue('sync.toHost.persistentVolumeClaims.enabled')(config, view) &&
-  !whenSettingIsTrue(tenantClassesPath)(config, view)
+const isAutoTreatedAsTrue: ConfigCondition = (config, view) => {
+  const hasScheduler = schedulerConditions.some((isEnabled) => isEnabled(config, view))
+  const syncsVolumeClaims = whenSettingIsTrue('sync.toHost.persistentVolumeClaims.enabled')
+  return hasScheduler && syncsVolumeClaims(config, view) && !syncsTenantStorageClasses(config, view)
+}
 
-const syncsHostClasses: ConfigCondition = (config, view) => {
-  const value = getDottedValue(view.effective, hostClassesPath)
-  return value === 'auto' ? autoSyncsClasses(config, view) : value === true || value === 'true'
+const syncsHostStorageClasses: ConfigCondition = (config, view) => {
+  const value = getDottedValue(view.effective, hostStorageClassesPath)
+  if (value === 'auto') return isAutoTreatedAsTrue(config, view)
+  return value === true || value === 'true'
 }
 
 /**
  * Storage classes can be synced in only one direction at a time, and tenant PersistentVolumes need one of the
- * two.
+ * two directions.
  */
 export const storageClassSwitch = defineFeatureSwitch({
   questionId: 'storage-classes',
   title: 'Storage classes',
   help: 'Tenants see the host’s classes and can expand volumes.',
-  valuesWhenOn: { [hostClassesPath]: true },
+  valuesWhenOn: { [hostStorageClassesPath]: true },
   pathsRemovedWhenOff: ['sync.fromHost.storageClasses.selector'],
-  isActive: syncsHostClasses,
-  getExtraValues: (turnsOn, config, view) => {
-    if (turnsOn) return { [tenantClassesPath]: undefined }
-    if (whenSettingIsTrue(tenantVolumesPath)(config, view)) return { [tenantClassesPath]: true }
-    return autoSyncsClasses(config, view) ? { [hostClassesPath]: false } : {}
+  isActive: syncsHostStorageClasses,
+  getExtraValues: (isOn, config, view) => {
+    // Remove the setting for the opposite direction.
+    if (isOn) return { [tenantStorageClassesPath]: undefined }
+    // Tenant PersistentVolumes now need the opposite direction.
+    if (syncsTenantVolumes(config, view)) return { [tenantStorageClassesPath]: true }
+    // Merely removing the setting would leave `auto`, which keeps the sync on.
+    if (isAutoTreatedAsTrue(config, view)) return { [hostStorageClassesPath]: false }
+    return {}
   },
 })
 
@@ -65,9 +73,11 @@ export const volumeSwitch = defineFeatureSwitch({
   title: 'Tenant PersistentVolumes',
   help: 'Host classes then work only with Storage classes on.',
   valuesWhenOn: { [tenantVolumesPath]: true },
-  pathsRemovedWhenOff: [tenantClassesPath],
-  getExtraValues: (turnsOn, config, view) =>
-    turnsOn && !syncsHostClasses(config, view) ? { [tenantClassesPath]: true } : {},
+  pathsRemovedWhenOff: [tenantStorageClassesPath],
+  getExtraValues: (isOn, config, view) => {
+    const needsTenantStorageClasses = isOn && !syncsHostStorageClasses(config, view)
+    return needsTenantStorageClasses ? { [tenantStorageClassesPath]: true } : {}
+  },
 })
 
 /**
@@ -88,15 +98,16 @@ export const visibleNodesQuestion: QuestionEntry = {
   paths: [allNodesPath],
   title: 'Visible nodes',
   help: 'DaemonSets need all nodes.',
-  // "All nodes" would overrule a node pool.
-  when: (config, view) =>
-    nodeSwitch.isActive(config, view) &&
-    (!hasNodePool(config, view) || whenSettingIsTrue(allNodesPath)(config, view)),
+  when: (config, view) => {
+    if (!nodeSwitch.isActive(config, view)) return false
+    // "All nodes" would overrule a node pool, so with a pool the question only appears to undo that answer.
+    return !hasNodePool(config, view) || syncsAllNodes(config, view)
+  },
   answers: () => [
     { value: 'used', title: t`Nodes with tenant pods` },
     { value: 'all', title: t`All nodes` },
   ],
-  read: ({ config, view }) => (whenSettingIsTrue(allNodesPath)(config, view) ? 'all' : 'used'),
+  read: ({ config, view }) => (syncsAllNodes(config, view) ? 'all' : 'used'),
   applyAnswer: (_, answer) => buildSetOrUnsetEdits({ [allNodesPath]: answer === 'all' ? true : undefined }),
 }
 

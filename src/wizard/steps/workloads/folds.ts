@@ -8,7 +8,7 @@ import {
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { defineField, syncsWorkloadsToHost } from '../../form/field.ts'
+import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FieldEntry, FormRow } from '../../form/step.ts'
 import {
   certManagerSwitch,
@@ -26,11 +26,14 @@ import { dnsZoneFields } from './dns-zones.ts'
 import { sleepFold } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
 
-// The collapsible sections ("folds") of the Workloads step, for settings that few people need. A field is
-// declared as `defineField(path, title, help, example, condition)`.
+// The collapsible sections of the Workloads step, for settings that few people need. A section's `summarise`
+// returns a short text about its current state.
 
-const showOnlyWhen = (when: ConfigCondition, ...entries: readonly FieldEntry[]): readonly FieldEntry[] =>
-  entries.map((entry) => ({ ...entry, when }))
+/** Gives all fields the same condition for being shown. The fields must have no condition of their own. */
+const showOnlyWhen = (
+  when: ConfigCondition,
+  ...fields: readonly Omit<FieldEntry, 'when'>[]
+): readonly FieldEntry[] => fields.map((field) => ({ ...field, when }))
 
 const deployPath = 'experimental.deploy.vcluster'
 const manifestPaths = [
@@ -50,33 +53,41 @@ const chartExample = `- chart:
     replicaCount: 2`
 const namespaceExample = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop'
 
-const installFold: FormRow = {
+const startupInstallSection: FormRow = {
   title: 'Charts and manifests to install at startup',
   entries: [
     {
-      ...defineField(`${deployPath}.helm`, 'Helm charts', 'A chart that you remove later is uninstalled.'),
+      path: `${deployPath}.helm`,
+      title: 'Helm charts',
+      help: 'A chart that you remove later is uninstalled.',
       example: chartExample,
     },
-    defineField(`${deployPath}.manifests`, 'Manifests', 'Applied before the charts.', namespaceExample),
-    defineField(
-      `${deployPath}.manifestsTemplate`,
-      'Manifest template',
-      'A Go template, without Helm’s functions.',
-    ),
-    defineField(
-      'experimental.deploy.host.manifests',
-      'Manifests on the host',
-      'Applied in the host cluster.',
-      undefined,
-      (config) => resolveDeploymentMode(config) === null,
-    ),
+    {
+      path: `${deployPath}.manifests`,
+      title: 'Manifests',
+      help: 'Applied before the charts.',
+      example: namespaceExample,
+    },
+    {
+      path: `${deployPath}.manifestsTemplate`,
+      title: 'Manifest template',
+      help: 'A Go template, without Helm’s functions.',
+    },
+    {
+      path: 'experimental.deploy.host.manifests',
+      title: 'Manifests on the host',
+      help: 'Applied in the host cluster.',
+      when: (config) => resolveDeploymentMode(config) === null,
+    },
   ],
   summarise: (config, view) => {
     const charts = getDottedValue(view.effective, `${deployPath}.helm`)
-    const count = Array.isArray(charts) ? charts.length : 0
+    const chartCount = Array.isArray(charts) ? charts.length : 0
+    const manifestConditions = manifestPaths.map(whenInValuesFile)
+    const hasManifests = manifestConditions.some((isSet) => isSet(config, view))
     const parts: string[] = []
-    if (count > 0) parts.push(count === 1 ? t`1 chart` : t`${count} charts`)
-    if (manifestPaths.some((path) => whenInValuesFile(path)(config, view))) parts.push(t`manifests`)
+    if (chartCount > 0) parts.push(chartCount === 1 ? t`1 chart` : t`${chartCount} charts`)
+    if (hasManifests) parts.push(t`manifests`)
     return parts.join(', ') || t`none`
   },
 }
@@ -88,72 +99,71 @@ const defineSecretStoreFields = (
 ): readonly FieldEntry[] =>
   showOnlyWhen(
     allOf(externalSecretsSwitch.isActive, when),
-    defineField(
-      `integrations.externalSecrets.sync.${tenantStoresKey}.enabled`,
-      'Tenant SecretStores',
-      'Tenants can create their own.',
-    ),
-    defineField(
-      `integrations.externalSecrets.sync.${hostStoresKey}.enabled`,
-      'Host ClusterSecretStores',
-      'Tenants can read everything that these stores can.',
-    ),
+    {
+      path: `integrations.externalSecrets.sync.${tenantStoresKey}.enabled`,
+      title: 'Tenant SecretStores',
+      help: 'Tenants can create their own.',
+    },
+    {
+      path: `integrations.externalSecrets.sync.${hostStoresKey}.enabled`,
+      title: 'Host ClusterSecretStores',
+      help: 'Tenants can read everything that these stores can.',
+    },
   )
 
 const importsGateways = whenSettingIsTrue('sync.fromHost.gateways.enabled')
 
-const gatewaysFold: FormRow = {
+const gatewaysSection: FormRow = {
   title: 'Gateway API',
   when: syncsWorkloadsToHost,
   entries: [
     gatewaySwitch,
-    defineField(
-      'sync.fromHost.gateways',
-      'Host Gateways',
-      'Tenants attach routes to them.',
-      'enabled: true\nmappings:\n  byName:\n    gateways/public: default/public',
-    ),
-    defineField(
-      'sync.toHost.gatewayApi.httpRoutes.enabled',
-      'HTTPRoutes',
-      'Syncs routes, so that these Gateways serve them.',
-      undefined,
-      allOf(importsGateways, not(gatewaySwitch.isActive)),
-    ),
+    {
+      path: 'sync.fromHost.gateways',
+      title: 'Host Gateways',
+      help: 'Tenants attach routes to them.',
+      example: 'enabled: true\nmappings:\n  byName:\n    gateways/public: default/public',
+    },
+    {
+      path: 'sync.toHost.gatewayApi.httpRoutes.enabled',
+      title: 'HTTPRoutes',
+      help: 'Syncs routes, so that these Gateways serve them.',
+      when: allOf(importsGateways, not(gatewaySwitch.isActive)),
+    },
   ],
 }
 
-const customResourcesFold: FormRow = {
+const customResourcesSection: FormRow = {
   title: 'Custom resources (CRDs)',
   when: syncsWorkloadsToHost,
   entries: [
-    defineField(
-      'sync.toHost.customResources',
-      'Custom resources to the host',
-      'Namespaced kinds, named as in kubectl get crd.',
-      'servicemonitors.monitoring.coreos.com:\n  enabled: true',
-    ),
-    defineField(
-      'sync.fromHost.customResources',
-      'Custom resources from the host',
-      'Read-only copies of the host’s objects.',
-      'clusterissuers.cert-manager.io:\n  enabled: true\n  scope: Cluster',
-    ),
+    {
+      path: 'sync.toHost.customResources',
+      title: 'Custom resources to the host',
+      help: 'Namespaced kinds, named as in kubectl get crd.',
+      example: 'servicemonitors.monitoring.coreos.com:\n  enabled: true',
+    },
+    {
+      path: 'sync.fromHost.customResources',
+      title: 'Custom resources from the host',
+      help: 'Read-only copies of the host’s objects.',
+      example: 'clusterissuers.cert-manager.io:\n  enabled: true\n  scope: Cluster',
+    },
   ],
 }
 
-const operatorsFold: FormRow = {
+const operatorsSection: FormRow = {
   title: 'cert-manager, External Secrets, Istio, KubeVirt',
   when: syncsWorkloadsToHost,
   entries: [
     certManagerSwitch,
-    defineField(
-      'integrations.certManager.sync.fromHost.clusterIssuers.selector.labels',
-      'ClusterIssuers',
-      'Only those with these labels. Default: all.',
-      'tenants: allowed',
-      certManagerSwitch.isActive,
-    ),
+    {
+      path: 'integrations.certManager.sync.fromHost.clusterIssuers.selector.labels',
+      title: 'ClusterIssuers',
+      help: 'Only those with these labels. Default: all.',
+      example: 'tenants: allowed',
+      when: certManagerSwitch.isActive,
+    },
     externalSecretsSwitch,
     ...defineSecretStoreFields(sinceVersion('0.27'), 'toHost.stores', 'fromHost.clusterStores'),
     ...defineSecretStoreFields(beforeVersion('0.27'), 'stores', 'clusterStores'),
@@ -164,26 +174,28 @@ const operatorsFold: FormRow = {
     const names = [certManagerSwitch, externalSecretsSwitch, istioSwitch, kubeVirtSwitch]
       .filter((operatorSwitch) => operatorSwitch.isActive(config, view))
       .map(({ title }) => translate(title))
-    const [first = t`off`, ...others] = names
-    return others.length > 0 ? t`${first}, ${others.length} more` : first
+    const [firstName, ...otherNames] = names
+    if (firstName === undefined) return t`off`
+    return otherNames.length > 0 ? t`${firstName}, ${otherNames.length} more` : firstName
   },
 }
 
-const defineClassSelectorField = (kind: string, title: string): FieldEntry =>
-  defineField(
-    `sync.fromHost.${kind}.selector.matchLabels`,
+function defineClassSelectorField(kind: string, title: string): FieldEntry {
+  const isKindSynced = whenSettingIsTrue(`sync.fromHost.${kind}.enabled`)
+  const hasSelector = whenInValuesFile(`sync.fromHost.${kind}.selector`)
+  return {
+    path: `sync.fromHost.${kind}.selector.matchLabels`,
     title,
-    'Only those with these labels. Default: all.',
-    'tenants: allowed',
-    (config, view) =>
-      whenSettingIsTrue(`sync.fromHost.${kind}.enabled`)(config, view) ||
-      whenInValuesFile(`sync.fromHost.${kind}.selector`)(config, view),
-  )
+    help: 'Only those with these labels. Default: all.',
+    example: 'tenants: allowed',
+    when: (config, view) => isKindSynced(config, view) || hasSelector(config, view),
+  }
+}
 
 const syncedPodsPath = 'sync.toHost.pods'
 const metricsServicePath = 'integrations.metricsServer.apiService.service'
 
-const storageFold: FormRow = {
+const volumesDevicesAndClassesSection: FormRow = {
   title: 'Volumes, devices and classes',
   when: syncsWorkloadsToHost,
   entries: [
@@ -199,123 +211,142 @@ const storageFold: FormRow = {
   ],
 }
 
-const syncOptionsFold: FormRow = {
+const syncOptionsSection: FormRow = {
   title: 'Sync options',
   when: syncsWorkloadsToHost,
   entries: [
-    defineField(
-      'sync.toHost.secrets.all',
-      'All Secrets to the host',
-      'Includes those that no synced object uses.',
-    ),
-    defineField(
-      'sync.toHost.configMaps.all',
-      'All ConfigMaps to the host',
-      'Includes those that no synced object uses.',
-    ),
     {
-      ...defineField(
-        `${syncedPodsPath}.runtimeClassName`,
-        'Runtime class for all pods',
-        'Must exist on the host.',
-        'gvisor',
-      ),
+      path: 'sync.toHost.secrets.all',
+      title: 'All Secrets to the host',
+      help: 'Includes those that no synced object uses.',
+    },
+    {
+      path: 'sync.toHost.configMaps.all',
+      title: 'All ConfigMaps to the host',
+      help: 'Includes those that no synced object uses.',
+    },
+    {
+      path: `${syncedPodsPath}.runtimeClassName`,
+      title: 'Runtime class for all pods',
+      help: 'Must exist on the host.',
+      example: 'gvisor',
       format: 'dns-subdomain',
     },
     {
-      ...defineField(
-        `${syncedPodsPath}.priorityClassName`,
-        'Priority class for pods',
-        'A host class. With synced classes, for pods without one.',
-        'tenants',
-      ),
+      path: `${syncedPodsPath}.priorityClassName`,
+      title: 'Priority class for pods',
+      help: 'A host class. With synced classes, for pods without one.',
+      example: 'tenants',
       format: 'dns-subdomain',
     },
-    defineField(
-      `${syncedPodsPath}.translateImage`,
-      'Replace images',
-      'The original must match exactly, including its tag.',
-      'nginx:1.27: registry.example.com/nginx:1.27',
-    ),
-    defineField(
-      `${syncedPodsPath}.useSecretsForSATokens`,
-      'Tokens in Secrets',
-      'Keeps service account tokens out of pod annotations.',
-    ),
-    defineField(
-      `${syncedPodsPath}.rewriteHosts.enabled`,
-      'Rewrite /etc/hosts',
-      'Gives StatefulSet pods their full host name.',
-    ),
+    {
+      path: `${syncedPodsPath}.translateImage`,
+      title: 'Replace images',
+      help: 'The original must match exactly, including its tag.',
+      example: 'nginx:1.27: registry.example.com/nginx:1.27',
+    },
+    {
+      path: `${syncedPodsPath}.useSecretsForSATokens`,
+      title: 'Tokens in Secrets',
+      help: 'Keeps service account tokens out of pod annotations.',
+    },
+    {
+      path: `${syncedPodsPath}.rewriteHosts.enabled`,
+      title: 'Rewrite /etc/hosts',
+      help: 'Gives StatefulSet pods their full host name.',
+    },
     ...showOnlyWhen(
       nodeSwitch.isActive,
-      defineField(
-        'sync.fromHost.nodes.clearImageStatus',
-        'Hide node images',
-        'The image list reveals what other tenants run.',
-      ),
-      defineField(
-        'sync.fromHost.nodes.syncBackChanges',
-        'Writable nodes',
-        'Tenants can change labels and taints on host nodes.',
-      ),
+      {
+        path: 'sync.fromHost.nodes.clearImageStatus',
+        title: 'Hide node images',
+        help: 'The image list reveals what other tenants run.',
+      },
+      {
+        path: 'sync.fromHost.nodes.syncBackChanges',
+        title: 'Writable nodes',
+        help: 'Tenants can change labels and taints on host nodes.',
+      },
     ),
     ...showOnlyWhen(
       metricsSwitch.isActive,
-      defineField(`${metricsServicePath}.name`, 'Metrics server Service', '', 'metrics-server'),
-      defineField(`${metricsServicePath}.namespace`, 'Metrics server namespace', '', 'kube-system'),
-      { ...defineField(`${metricsServicePath}.port`, 'Metrics server port', '', '443'), format: 'positive' },
+      {
+        path: `${metricsServicePath}.name`,
+        title: 'Metrics server Service',
+        help: '',
+        example: 'metrics-server',
+      },
+      {
+        path: `${metricsServicePath}.namespace`,
+        title: 'Metrics server namespace',
+        help: '',
+        example: 'kube-system',
+      },
+      {
+        path: `${metricsServicePath}.port`,
+        title: 'Metrics server port',
+        help: '',
+        example: '443',
+        format: 'positive',
+      },
     ),
   ],
 }
 
-const networkFold: FormRow = {
+const networkSection: FormRow = {
   title: 'DNS and network',
   entries: [
     ...dnsZoneFields,
     {
-      ...defineField('networking.advanced.clusterDomain', 'Cluster domain', 'The DNS suffix of Services.'),
+      path: 'networking.advanced.clusterDomain',
+      title: 'Cluster domain',
+      help: 'The DNS suffix of Services.',
       format: 'dns-subdomain',
     },
     ...showOnlyWhen(
       syncsWorkloadsToHost,
-      defineField(
-        'networking.advanced.fallbackHostCluster',
-        'Fall back to the host’s DNS',
-        'Pods can resolve all Services of the host.',
-      ),
-      defineField(
-        'networking.resolveDNS',
-        'DNS rules',
-        'Requires embedded CoreDNS.',
-        '- hostname: db.example.com\n  target:\n    hostService: shared/postgres',
-      ),
-      defineField(
-        'networking.advanced.proxyKubelets.byHostname',
-        'Proxy kubelets by host name',
-        'Lets tools such as Prometheus reach a node by its name.',
-      ),
-      defineField(
-        'networking.advanced.proxyKubelets.byIP',
-        'Proxy kubelets by IP',
-        'Creates one Service on the host for each node.',
-      ),
+      {
+        path: 'networking.advanced.fallbackHostCluster',
+        title: 'Fall back to the host’s DNS',
+        help: 'Pods can resolve all Services of the host.',
+      },
+      {
+        path: 'networking.resolveDNS',
+        title: 'DNS rules',
+        help: 'Requires embedded CoreDNS.',
+        example: '- hostname: db.example.com\n  target:\n    hostService: shared/postgres',
+      },
+      {
+        path: 'networking.advanced.proxyKubelets.byHostname',
+        title: 'Proxy kubelets by host name',
+        help: 'Lets tools such as Prometheus reach a node by its name.',
+      },
+      {
+        path: 'networking.advanced.proxyKubelets.byIP',
+        title: 'Proxy kubelets by IP',
+        help: 'Creates one Service on the host for each node.',
+      },
     ),
     ...showOnlyWhen(
       not(syncsWorkloadsToHost),
-      defineField('networking.podCIDR', 'Pod CIDR', 'Must not overlap the node network.'),
-      defineField('networking.serviceCIDR', 'Service CIDR', 'Must not overlap the pod CIDR.', '10.96.0.0/12'),
+      { path: 'networking.podCIDR', title: 'Pod CIDR', help: 'Must not overlap the node network.' },
+      {
+        path: 'networking.serviceCIDR',
+        title: 'Service CIDR',
+        help: 'Must not overlap the pod CIDR.',
+        example: '10.96.0.0/12',
+      },
     ),
   ],
 }
 
 export const workloadFolds: readonly FormRow[] = [
-  installFold,
-  gatewaysFold,
-  operatorsFold,
-  customResourcesFold,
+  startupInstallSection,
+  gatewaysSection,
+  operatorsSection,
+  customResourcesSection,
   sleepFold,
-  storageFold,
-  syncOptionsFold,
-  networkFold,
+  volumesDevicesAndClassesSection,
+  syncOptionsSection,
+  networkSection,
 ]

@@ -6,7 +6,7 @@ import {
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { defineField, syncsWorkloadsToHost } from '../../form/field.ts'
+import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FormRow, StepEntry } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
@@ -15,107 +15,126 @@ import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
 // the same fields are declared once for each layout.
 
 /** The dotted paths of the sleep settings in a range of chart versions. */
-interface Layout {
-  readonly when: ConfigCondition
-  readonly root: string
+interface SleepLayout {
+  readonly appliesToChart: ConfigCondition
+  readonly rootPath: string
   /** The section with `afterInactivity`, `schedule` and `exclude`. */
-  readonly auto: string
-  readonly wakeup: string
-  readonly timeZone: string
-  /** Unset if an idle time or a schedule is enough. */
-  readonly enabled?: string
+  readonly autoSleepPath: string
+  readonly wakeupPath: string
+  readonly timeZonePath: string
+  /** Unset if the chart has no such setting, because an idle time or a schedule turns sleep on. */
+  readonly enabledPath?: string
 }
 
-const buildSleepModeLayout = (when: ConfigCondition, root: string, wakeup: string): Layout => ({
-  when,
-  root,
-  auto: `${root}.autoSleep`,
-  wakeup: `${root}.${wakeup}`,
-  timeZone: `${root}.timeZone`,
-  enabled: `${root}.enabled`,
-})
-
-const layouts: readonly Layout[] = [
+const layouts: readonly SleepLayout[] = [
   {
-    when: sinceVersion('0.32'),
-    root: 'sleep.auto',
-    auto: 'sleep.auto',
-    wakeup: 'sleep.auto.wakeup',
-    timeZone: 'sleep.auto.timezone',
+    appliesToChart: sinceVersion('0.32'),
+    rootPath: 'sleep.auto',
+    autoSleepPath: 'sleep.auto',
+    wakeupPath: 'sleep.auto.wakeup',
+    timeZonePath: 'sleep.auto.timezone',
   },
-  buildSleepModeLayout(allOf(sinceVersion('0.24'), beforeVersion('0.32')), 'sleepMode', 'autoWakeup'),
-  buildSleepModeLayout(beforeVersion('0.24'), 'experimental.sleepMode', 'autoSleep.wakeup'),
+  {
+    appliesToChart: allOf(sinceVersion('0.24'), beforeVersion('0.32')),
+    rootPath: 'sleepMode',
+    autoSleepPath: 'sleepMode.autoSleep',
+    wakeupPath: 'sleepMode.autoWakeup',
+    timeZonePath: 'sleepMode.timeZone',
+    enabledPath: 'sleepMode.enabled',
+  },
+  {
+    appliesToChart: beforeVersion('0.24'),
+    rootPath: 'experimental.sleepMode',
+    autoSleepPath: 'experimental.sleepMode.autoSleep',
+    wakeupPath: 'experimental.sleepMode.autoSleep.wakeup',
+    timeZonePath: 'experimental.sleepMode.timeZone',
+    enabledPath: 'experimental.sleepMode.enabled',
+  },
 ]
-
-const isSleepConfigured =
-  ({ enabled, auto }: Layout): ConfigCondition =>
-  (config, view) =>
-    enabled
-      ? whenSettingIsTrue(enabled)(config, view)
-      : ['afterInactivity', 'schedule'].some((key) => whenInValuesFile(`${auto}.${key}`)(config, view))
-
-function buildSleepEntries(layout: Layout): readonly StepEntry[] {
-  const { root, auto, wakeup, timeZone, enabled } = layout
-  // Without a switch in the chart, the fields must stay while the idle time is retyped.
-  const when = enabled ? allOf(layout.when, whenSettingIsTrue(enabled)) : layout.when
-  return [
-    defineFeatureSwitch({
-      questionId: `sleep-in-${root}`,
-      title: 'Automatic sleep',
-      help: 'Scales workloads down. Not meant for production.',
-      when: layout.when,
-      valuesWhenOn: { ...(enabled && { [enabled]: true }), [`${auto}.afterInactivity`]: '1h' },
-      pathsRemovedWhenOff: [root],
-      isActive: isSleepConfigured(layout),
-    }),
-    {
-      ...defineField(
-        `${auto}.afterInactivity`,
-        'Idle time',
-        'The largest unit is h: a day is 24h.',
-        '1h',
-        when,
-      ),
-      format: 'go-duration',
-    },
-    defineField(
-      `${auto}.schedule`,
-      'Sleep schedule',
-      'When to sleep, as a cron expression.',
-      '0 20 * * *',
-      when,
-    ),
-    defineField(
-      `${wakeup}.schedule`,
-      'Wake-up schedule',
-      'When to wake, as a cron expression.',
-      '0 7 * * 1-5',
-      when,
-    ),
-    defineField(timeZone, 'Time zone', 'Applies to both schedules.', 'Europe/Berlin', when),
-    defineField(
-      `${auto}.exclude.selector.labels`,
-      'Never sleep',
-      'Workloads with these labels keep running.',
-      'sleep: never',
-      when,
-    ),
-  ]
-}
-
-export const sleepsWhenIdle: ConfigCondition = (config, view) =>
-  layouts.some((layout) => layout.when(config, view) && isSleepConfigured(layout)(config, view))
 
 export const sleepFold: FormRow = {
   title: 'Sleep when idle',
   when: syncsWorkloadsToHost,
-  entries: layouts.flatMap(buildSleepEntries),
+  entries: layouts.flatMap((layout) => [defineSleepSwitch(layout), ...defineSleepFields(layout)]),
   summarise: (config, view) => {
-    const layout = layouts.find(
-      (candidate) => candidate.when(config, view) && isSleepConfigured(candidate)(config, view),
-    )
+    const layout = layouts.find((candidate) => whenSleepIsOn(candidate)(config, view))
     if (!layout) return t`off`
-    const idleTime = toTextOrFallback(getDottedValue(view.effective, `${layout.auto}.afterInactivity`), '')
+    const idleTimeValue = getDottedValue(view.effective, `${layout.autoSleepPath}.afterInactivity`)
+    const idleTime = toTextOrFallback(idleTimeValue, '')
     return idleTime === '' ? t`on` : t`after ${idleTime}`
   },
+}
+
+export const sleepsWhenIdle: ConfigCondition = (config, view) =>
+  layouts.some((layout) => whenSleepIsOn(layout)(config, view))
+
+/** Builds the condition that the chart has this layout, and that the values turn sleep on. */
+function whenSleepIsOn(layout: SleepLayout): ConfigCondition {
+  return allOf(layout.appliesToChart, whenValuesEnableSleep(layout))
+}
+
+function whenValuesEnableSleep({ enabledPath, autoSleepPath }: SleepLayout): ConfigCondition {
+  if (enabledPath) return whenSettingIsTrue(enabledPath)
+  const hasIdleTime = whenInValuesFile(`${autoSleepPath}.afterInactivity`)
+  const hasSchedule = whenInValuesFile(`${autoSleepPath}.schedule`)
+  return (config, view) => hasIdleTime(config, view) || hasSchedule(config, view)
+}
+
+function defineSleepSwitch(layout: SleepLayout): StepEntry {
+  const { appliesToChart, rootPath, autoSleepPath, enabledPath } = layout
+  const enablingValues = enabledPath ? { [enabledPath]: true } : {}
+  return defineFeatureSwitch({
+    questionId: `sleep-in-${rootPath}`,
+    title: 'Automatic sleep',
+    help: 'Scales workloads down. Not meant for production.',
+    when: appliesToChart,
+    valuesWhenOn: { ...enablingValues, [`${autoSleepPath}.afterInactivity`]: '1h' },
+    pathsRemovedWhenOff: [rootPath],
+    isActive: whenValuesEnableSleep(layout),
+  })
+}
+
+function defineSleepFields(layout: SleepLayout): readonly StepEntry[] {
+  const { appliesToChart, autoSleepPath, wakeupPath, timeZonePath, enabledPath } = layout
+  // Without an `enabled` setting, clearing the idle time turns sleep off. The fields are then always shown,
+  // so that they do not vanish while the user retypes the idle time.
+  const when = enabledPath ? whenSleepIsOn(layout) : appliesToChart
+  return [
+    {
+      path: `${autoSleepPath}.afterInactivity`,
+      title: 'Idle time',
+      help: 'The largest unit is h: a day is 24h.',
+      example: '1h',
+      when,
+      format: 'go-duration',
+    },
+    {
+      path: `${autoSleepPath}.schedule`,
+      title: 'Sleep schedule',
+      help: 'When to sleep, as a cron expression.',
+      example: '0 20 * * *',
+      when,
+    },
+    {
+      path: `${wakeupPath}.schedule`,
+      title: 'Wake-up schedule',
+      help: 'When to wake, as a cron expression.',
+      example: '0 7 * * 1-5',
+      when,
+    },
+    {
+      path: timeZonePath,
+      title: 'Time zone',
+      help: 'Applies to both schedules.',
+      example: 'Europe/Berlin',
+      when,
+    },
+    {
+      path: `${autoSleepPath}.exclude.selector.labels`,
+      title: 'Never sleep',
+      help: 'Workloads with these labels keep running.',
+      example: 'sleep: never',
+      when,
+    },
+  ]
 }

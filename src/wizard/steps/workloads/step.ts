@@ -1,7 +1,7 @@
 import { asMap, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, getDottedValue } from '../../form/conditions.ts'
-import { toRow, defineField, syncsWorkloadsToHost } from '../../form/field.ts'
+import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FieldEntry, Step } from '../../form/step.ts'
 import {
   identitySwitch,
@@ -20,13 +20,12 @@ import type { Config } from '../../../core/config.ts'
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.
 
-const defineHostCopiesField = (kind: string, title: string): FieldEntry =>
-  defineField(
-    `sync.fromHost.${kind}`,
-    title,
-    'Read-only copies from the host, as NAMESPACE/NAME.',
-    'enabled: true\nmappings:\n  byName:\n    shared/registry: default/registry',
-  )
+const defineHostCopiesField = (kind: string, title: string): FieldEntry => ({
+  path: `sync.fromHost.${kind}`,
+  title,
+  help: 'Read-only copies from the host, as NAMESPACE/NAME.',
+  example: 'enabled: true\nmappings:\n  byName:\n    shared/registry: default/registry',
+})
 
 export const workloadsStep: Step = {
   id: 'workloads',
@@ -47,14 +46,12 @@ export const workloadsStep: Step = {
       title: 'Shared with the host cluster',
       when: syncsWorkloadsToHost,
       rows: [
-        toRow(
-          defineField(
-            'networking.replicateServices',
-            'Services',
-            'Replicated from or to the host, as NAMESPACE/NAME.',
-            'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
-          ),
-        ),
+        toRow({
+          path: 'networking.replicateServices',
+          title: 'Services',
+          help: 'Replicated from or to the host, as NAMESPACE/NAME.',
+          example: 'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
+        }),
         toRow(defineHostCopiesField('secrets', 'Secrets')),
         toRow(defineHostCopiesField('configMaps', 'ConfigMaps')),
       ],
@@ -63,26 +60,26 @@ export const workloadsStep: Step = {
       title: 'Install on the cluster’s own nodes',
       when: not(syncsWorkloadsToHost),
       rows: [
-        defineField(
-          'deploy.metricsServer.enabled',
-          'Metrics server',
-          'Needed for kubectl top and autoscalers.',
-        ),
-        defineField(
-          'deploy.localPathProvisioner.enabled',
-          'Local volumes',
-          'A storage class on the nodes’ disks.',
-        ),
-        defineField(
-          'deploy.cni.flannel.enabled',
-          'Flannel',
-          'The pod network. Switch it off to install your own.',
-        ),
-        defineField(
-          'deploy.kubeProxy.enabled',
-          'kube-proxy',
-          'Routes Services, unless your network plugin does.',
-        ),
+        {
+          path: 'deploy.metricsServer.enabled',
+          title: 'Metrics server',
+          help: 'Needed for kubectl top and autoscalers.',
+        },
+        {
+          path: 'deploy.localPathProvisioner.enabled',
+          title: 'Local volumes',
+          help: 'A storage class on the nodes’ disks.',
+        },
+        {
+          path: 'deploy.cni.flannel.enabled',
+          title: 'Flannel',
+          help: 'The pod network. Switch it off to install your own.',
+        },
+        {
+          path: 'deploy.kubeProxy.enabled',
+          title: 'kube-proxy',
+          help: 'Routes Services, unless your network plugin does.',
+        },
       ].map(toRow),
     },
     {
@@ -94,43 +91,71 @@ export const workloadsStep: Step = {
   ],
 }
 
-/**
- * The features that the step list mentions by name: the dotted path of their settings, whether they are on,
- * and their name.
- */
-const namedFeatures: readonly (readonly [string, ConfigCondition, () => string])[] = [
-  ['sync.toHost.ingresses', ingressSwitch.isActive, () => t`Ingresses`],
-  ['sync.fromHost.nodes', nodeSwitch.isActive, () => t`nodes`],
-  ['sync.fromHost.storageClasses', storageClassSwitch.isActive, () => t`storage classes`],
-  ['integrations.metricsServer', metricsSwitch.isActive, () => t`metrics`],
-  ['sync.toHost.serviceAccounts', identitySwitch.isActive, () => t`cloud identity`],
-]
-
-/** Counts the other kinds, integrations and features that the values switch on. */
-function countOtherFeatures(config: Config, view: DerivedView): number {
-  // `view.minimal` holds the values that differ from the chart defaults.
-  const enabledSections = ['sync.toHost', 'sync.fromHost', 'integrations']
-    .flatMap((parent) =>
-      Object.keys(asMap(getDottedValue(view.minimalOverrides, parent))).map((key) => `${parent}.${key}`),
-    )
-    .filter((path) => !namedFeatures.some(([featurePath]) => featurePath === path))
-    .filter(
-      (path) =>
-        getDottedValue(view.minimalOverrides, `${path}.enabled`) === true ||
-        path.endsWith('.customResources'),
-    )
-  const configuredSections = ['networking.replicateServices', 'experimental.deploy.vcluster'].filter((path) =>
-    whenInValuesFile(path)(config, view),
-  )
-  return enabledSections.length + configuredSections.length + Number(sleepsWhenIdle(config, view))
+interface NamedFeature {
+  readonly sectionPath: string
+  readonly isActive: ConfigCondition
+  readonly getName: () => string
 }
 
-/** Names two features, and counts the others that are in use: `Ingresses, nodes, 2 more`. */
+/** The features that the list of steps mentions by name. All other features are only counted. */
+const namedFeatures: readonly NamedFeature[] = [
+  { sectionPath: 'sync.toHost.ingresses', isActive: ingressSwitch.isActive, getName: () => t`Ingresses` },
+  { sectionPath: 'sync.fromHost.nodes', isActive: nodeSwitch.isActive, getName: () => t`nodes` },
+  {
+    sectionPath: 'sync.fromHost.storageClasses',
+    isActive: storageClassSwitch.isActive,
+    getName: () => t`storage classes`,
+  },
+  { sectionPath: 'integrations.metricsServer', isActive: metricsSwitch.isActive, getName: () => t`metrics` },
+  {
+    sectionPath: 'sync.toHost.serviceAccounts',
+    isActive: identitySwitch.isActive,
+    getName: () => t`cloud identity`,
+  },
+]
+
+const maxShownNames = 2
+
+/** Each key below these paths is a feature: a synced kind or an integration. */
+const featureParentPaths = ['sync.toHost', 'sync.fromHost', 'integrations']
+
+/** These features are in use as soon as the values file has their section. */
+const switchlessFeatureConditions = ['networking.replicateServices', 'experimental.deploy.vcluster'].map(
+  whenInValuesFile,
+)
+
+/** Names the first features that are in use, and counts the rest: `Ingresses, nodes, 2 more`. */
 export function summariseWorkloads(view: DerivedView, config: Config): string {
   if (!syncsWorkloadsToHost(config, view)) return t`Nothing is synced`
-  const names = namedFeatures.flatMap(([, isActive, getName]) => (isActive(config, view) ? [getName()] : []))
-  const text = names.slice(0, 2).join(', ') || t`Pods and Services`
+  const activeFeatures = namedFeatures.filter(({ isActive }) => isActive(config, view))
+  const shownNames = activeFeatures.slice(0, maxShownNames).map(({ getName }) => getName())
+  const text = shownNames.length > 0 ? shownNames.join(', ') : t`Pods and Services`
   const capitalisedText = text.charAt(0).toUpperCase() + text.slice(1)
-  const moreCount = names.slice(2).length + countOtherFeatures(config, view)
+  const moreCount = activeFeatures.length - shownNames.length + countUnnamedFeatures(view, config)
   return moreCount > 0 ? t`${capitalisedText}, ${moreCount} more` : capitalisedText
+}
+
+/** Counts the features that the values turn on, apart from `namedFeatures`. */
+function countUnnamedFeatures(view: DerivedView, config: Config): number {
+  const enabledPaths = listEnabledFeaturePaths(view)
+  const unnamedPaths = enabledPaths.filter(
+    (path) => !namedFeatures.some(({ sectionPath }) => sectionPath === path),
+  )
+  const otherConditions = [...switchlessFeatureConditions, sleepsWhenIdle]
+  const otherCount = otherConditions.filter((isInUse) => isInUse(config, view)).length
+  return unnamedPaths.length + otherCount
+}
+
+/** Lists the synced kinds and integrations that the values file turns on: `integrations.istio`. */
+function listEnabledFeaturePaths({ minimalOverrides }: DerivedView): readonly string[] {
+  const enabledPaths: string[] = []
+  for (const parentPath of featureParentPaths) {
+    for (const key of Object.keys(asMap(getDottedValue(minimalOverrides, parentPath)))) {
+      const path = `${parentPath}.${key}`
+      const isEnabled = getDottedValue(minimalOverrides, `${path}.enabled`) === true
+      // `customResources` is a map of kinds, and has no `enabled` of its own.
+      if (isEnabled || path.endsWith('.customResources')) enabledPaths.push(path)
+    }
+  }
+  return enabledPaths
 }

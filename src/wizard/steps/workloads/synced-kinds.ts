@@ -15,14 +15,14 @@ import type { QuestionEntry, FormTableRow, FormTable } from '../../form/step.ts'
 // chart can sync, with a control for each direction. The rows are derived from the chart's schema (its
 // catalog).
 
-const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
-type Direction = keyof typeof directions
+const titlesByDirection = { toHost: 'To the host', fromHost: 'From the host' } as const
+type Direction = keyof typeof titlesByDirection
 
 /** The titles of the table, which are the same for every chart. */
 export const syncedTableTitles = {
   title: 'All synced resources',
   rowTitle: 'Kind',
-  columns: Object.entries(directions).map(([id, title]) => ({ id, title })),
+  columns: Object.entries(titlesByDirection).map(([id, title]) => ({ id, title })),
 } as const
 
 /** A kind of object that a chart can sync in one direction. */
@@ -35,12 +35,16 @@ export interface SyncedKind {
 }
 
 /**
- * Checks whether the keys below a direction can name a kind. Nested kinds are plural, and all switches below
- * `pods` are options, not kinds.
+ * Checks whether the keys between a direction and `enabled` name a kind, as `ingresses` and
+ * `gatewayApi.httpRoutes` do.
  */
-function isKindKey([first, nested, ...deeper]: Path): boolean {
-  if (first === undefined || first === 'customResources' || deeper.length > 0) return false
-  return nested === undefined || (first !== 'pods' && nested.endsWith('s'))
+function areKeysOfKind([outerKey, nestedKey, ...deeperKeys]: Path): boolean {
+  if (outerKey === undefined || deeperKeys.length > 0) return false
+  // The keys below `customResources` are chosen by the user, and are not part of the chart.
+  if (outerKey === 'customResources') return false
+  if (nestedKey === undefined) return true
+  // All switches below `pods` are options. Elsewhere, a plural key is a kind.
+  return outerKey !== 'pods' && nestedKey.endsWith('s')
 }
 
 /**
@@ -48,12 +52,12 @@ function isKindKey([first, nested, ...deeper]: Path): boolean {
  * it. Returns null for other settings.
  */
 export function parseSyncedKind(path: Path): SyncedKind | null {
-  const [section, direction] = path
-  const keys = path.slice(2, -1)
-  if (section !== 'sync' || (direction !== 'toHost' && direction !== 'fromHost')) return null
-  return path.at(-1) === 'enabled' && isKindKey(keys)
-    ? { direction, kind: keys.join('.'), path: path.join('.') }
-    : null
+  const [section, direction, ...settingKeys] = path
+  const isDirection = direction === 'toHost' || direction === 'fromHost'
+  if (section !== 'sync' || !isDirection) return null
+  const kindKeys = settingKeys.slice(0, -1)
+  if (settingKeys.at(-1) !== 'enabled' || !areKeysOfKind(kindKeys)) return null
+  return { direction, kind: kindKeys.join('.'), path: path.join('.') }
 }
 
 /** Lists all kinds that the schema of a chart has a switch for, except those that the chart rejects. */
@@ -71,72 +75,83 @@ export function listSyncedKinds(catalog: Catalog): readonly SyncedKind[] {
     .filter((kind) => kind !== null)
 }
 
-const answerOptions = {
-  auto: { title: () => t`Auto`, value: 'auto' },
-  on: { title: () => t`On`, value: true },
-  off: { title: () => t`Off`, value: false },
-} as const
+/** Builds the table for a chart, with the rows in alphabetical order. */
+export function buildSyncedTable(catalog: Catalog): FormTable {
+  const rowsByTitle = new Map<string, FormTableRow>()
+  for (const syncedKind of listSyncedKinds(catalog)) {
+    const title = chooseRowTitle(syncedKind, rowsByTitle)
+    const question = buildSyncedKindQuestion(syncedKind)
+    const control: QuestionEntry = canBeAuto(catalog, syncedKind) ? question : { ...question, isSwitch: true }
+    const cells = { ...rowsByTitle.get(title)?.cells, [syncedKind.direction]: { entries: [control] } }
+    rowsByTitle.set(title, { id: title, title, cells })
+  }
+  return {
+    ...syncedTableTitles,
+    rows: [...rowsByTitle.values()].toSorted((a, b) => a.id.localeCompare(b.id, 'en')),
+  }
+}
 
-const acceptsAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
-  findChartSetting(catalog, path.split('.'))?.type === 'string|boolean'
+/** Two groups can have a kind of the same name. The second kind then gets its dotted key as its title. */
+function chooseRowTitle(syncedKind: SyncedKind, rowsByTitle: ReadonlyMap<string, FormTableRow>): string {
+  const title = formatKindTitle(syncedKind.kind)
+  const isCellTaken = rowsByTitle.get(title)?.cells[syncedKind.direction] !== undefined
+  return isCellTaken ? syncedKind.kind : title
+}
+
+/** Matches what is capitalised at the start of a key: a known abbreviation, or else the first letter. */
+const capitalisedStartPattern = /^(?:csi|http|grpc|tls|tcp|udp|.)/
+
+/** Returns the name of a kind as Kubernetes writes it: `gatewayApi.httpRoutes` gives `HTTPRoutes`. */
+export function formatKindTitle(dottedKey: string): string {
+  const lastKey = dottedKey.slice(dottedKey.lastIndexOf('.') + 1)
+  return lastKey.replace(capitalisedStartPattern, (start) => start.toUpperCase()).replace(/Api$/, ' API')
+}
 
 /**
  * Builds the control for a kind. It is a question with its own anchor, because the step can also have a field
  * for the same setting.
  */
-export function buildSyncedKindQuestion(kind: SyncedKind): QuestionEntry {
-  const path = kind.path.split('.')
+export function buildSyncedKindQuestion(syncedKind: SyncedKind): QuestionEntry {
+  const path = syncedKind.path.split('.')
   return {
-    questionId: `synced/${kind.path}`,
-    paths: [kind.path],
-    title: directions[kind.direction],
+    questionId: `synced/${syncedKind.path}`,
+    paths: [syncedKind.path],
+    title: titlesByDirection[syncedKind.direction],
     help: '',
     when: syncsWorkloadsToHost,
-    answers: ({ catalog }) =>
-      (supportsSetting(catalog, path) ? Object.entries(answerOptions) : [])
-        .filter(([value]) => value !== 'auto' || acceptsAuto(catalog, kind))
-        .map(([value, { title }]) => ({ value, title: title() })),
-    read: ({ view }) => {
-      // Without the quotes, `true` and `"true"` give the same text.
-      const text = JSON.stringify(getAtPath(view.effective, path) ?? false).replaceAll('"', '')
-      return Object.entries(answerOptions).find(([, { value }]) => String(value) === text)?.[0] ?? null
-    },
-    applyAnswer: ({ catalog }, answer) => {
-      const value = answer === 'auto' ? answer : answer === 'on'
-      return [
-        buildSetOrUnsetEdit(
-          kind.path,
-          value === (getAtPath(catalog.defaults, path) ?? false) ? undefined : value,
-        ),
+    answers: ({ catalog }) => {
+      if (!supportsSetting(catalog, path)) return []
+      const onOffAnswers = [
+        { value: 'on', title: t`On` },
+        { value: 'off', title: t`Off` },
       ]
+      return canBeAuto(catalog, syncedKind)
+        ? [{ value: 'auto', title: t`Auto` }, ...onOffAnswers]
+        : onOffAnswers
+    },
+    read: ({ view }) => toAnswer(getAtPath(view.effective, path) ?? false),
+    applyAnswer: ({ catalog }, answer) => {
+      const settingValue = toSettingValue(answer)
+      const defaultValue = getAtPath(catalog.defaults, path) ?? false
+      const override = settingValue === defaultValue ? undefined : settingValue
+      return [buildSetOrUnsetEdit(syncedKind.path, override)]
     },
   }
 }
 
-/** Returns the name of a kind as Kubernetes writes it, from its last key: `HTTPRoutes`. */
-export const formatKindTitle = (kind: string): string =>
-  kind
-    .slice(kind.lastIndexOf('.') + 1)
-    // Capitalise a known abbreviation, or else the first letter.
-    .replace(/^(?:csi|http|grpc|tls|tcp|udp|.)/, (start) => start.toUpperCase())
-    .replace(/Api$/, ' API')
+function canBeAuto(catalog: Catalog, { path }: SyncedKind): boolean {
+  return findChartSetting(catalog, path.split('.'))?.type === 'string|boolean'
+}
 
-/** Builds the table for a chart, with the rows in alphabetical order. */
-export function buildSyncedTable(catalog: Catalog): FormTable {
-  const rows = new Map<string, FormTableRow>()
-  for (const syncedKind of listSyncedKinds(catalog)) {
-    const name = formatKindTitle(syncedKind.kind)
-    // Two groups can have a kind of the same name.
-    const title = rows.get(name)?.cells[syncedKind.direction] ? syncedKind.kind : name
-    const entry: QuestionEntry = {
-      ...buildSyncedKindQuestion(syncedKind),
-      ...(!acceptsAuto(catalog, syncedKind) && { isSwitch: true }),
-    }
-    const cells = { ...rows.get(title)?.cells, [syncedKind.direction]: { entries: [entry] } }
-    rows.set(title, { id: title, title, cells })
-  }
-  return {
-    ...syncedTableTitles,
-    rows: [...rows.values()].toSorted((a, b) => a.id.localeCompare(b.id, 'en')),
-  }
+/** Returns null if the value of the setting matches no answer. */
+function toAnswer(settingValue: unknown): 'auto' | 'on' | 'off' | null {
+  if (settingValue === 'auto') return 'auto'
+  if (settingValue === true || settingValue === 'true') return 'on'
+  if (settingValue === false || settingValue === 'false') return 'off'
+  return null
+}
+
+function toSettingValue(answer: string): 'auto' | boolean {
+  if (answer === 'auto') return 'auto'
+  return answer === 'on'
 }

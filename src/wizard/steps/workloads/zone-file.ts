@@ -1,6 +1,5 @@
 import {
   asMap,
-  getAtPath,
   type Json,
   type JsonObject,
   type Parsed,
@@ -13,59 +12,109 @@ import type { RowShape } from '../../form/row-shape.ts'
 // Reads and writes the part of a CoreDNS Corefile that forwards DNS zones to the user's servers. In the form,
 // the zones are a map such as `corp.example: 10.0.0.2 10.0.0.3`.
 
+/** Any number of lines that are indented or empty. */
+const blockLinesSource = String.raw`(?:[ \t].*\n|\n)*`
+const forwardPrefixSource = String.raw`[ \t]+forward \. `
+/** The servers end before the options in braces, or at the end of the line. */
+const serversSource = String.raw`[^\n{]*[^\s{]`
+
 /**
- * Matches the server block of one zone, on the port of vCluster's CoreDNS. It captures the zone and the
- * servers of its `forward` line.
+ * Matches the server block of one zone, on the port of vCluster's CoreDNS:
+ *
+ *     corp.example:1053 {
+ *         errors
+ *         forward . 10.0.0.2 10.0.0.3
+ *     }
  */
-const serverBlockPattern =
-  /^([\w.-]+):1053 \{\n(?:[ \t].*\n|\n)*?[ \t]+forward \. ([^\n{]*[^\s{]).*\n(?:[ \t].*\n|\n)*\}(?:\n|$)/gm
+const serverBlockPattern = new RegExp(
+  [
+    String.raw`^(?<zone>[\w.-]+):1053 \{\n`,
+    // The `?` makes this stop at the first `forward` line.
+    `${blockLinesSource}?`,
+    String.raw`${forwardPrefixSource}(?<servers>${serversSource}).*\n`,
+    blockLinesSource,
+    String.raw`\}(?:\n|$)`,
+  ].join(''),
+  'gm',
+)
 
-const asText = (value: Json | undefined): string => (typeof value === 'string' ? value : '')
+/** Matches a line such as `    forward . 10.0.0.2` up to its last server. */
+const forwardLinePattern = new RegExp(`^(?<prefix>${forwardPrefixSource})${serversSource}`, 'm')
 
-/** Returns the zones that a file forwards, each with its servers, separated by spaces. */
-export const parseZoneFile = (file: Json | undefined): JsonObject =>
-  Object.fromEntries(
-    [...asText(file).matchAll(serverBlockPattern)].map(([, zone = '', servers = '']) => [zone, servers]),
-  )
+/** Matches `cluster.local` and `svc.cluster.local`. */
+const clusterZonePattern = /^(?:svc\.)?cluster\.local$/
+const serverSeparatorPattern = /[\s,;]+/
 
-/** Rewrites a file to have exactly these zones. Other text stays, and so do further plugins of a zone. */
-export function writeZoneFile(file: Json | undefined, zones: Json | undefined): string | undefined {
-  const existingBlocks = Object.fromEntries(
-    [...asText(file).matchAll(serverBlockPattern)].map(([blockText, zone = '']) => [zone, blockText]),
-  )
-  const blocks = Object.entries(asMap(zones)).map(([zone, servers]) => {
-    // Take the zone's block or a new one, and replace the servers in its `forward` line.
-    const blockText =
-      asText(getAtPath(existingBlocks, [zone])) ||
-      `${zone}:1053 {\n    errors\n    cache 30\n    forward . SERVERS\n}`
-    return blockText.replace(
-      /^([ \t]+forward \. )[^\n{]*[^\s{]/m,
-      (_, start: string) => start + asText(servers),
-    )
+/** The limit of CoreDNS's forward plugin. */
+const maxServerCount = 15
+
+interface ServerBlock {
+  readonly zone: string
+  readonly servers: string
+  readonly text: string
+}
+
+/** Returns the zones that a Corefile text forwards, each with its servers, separated by spaces. */
+export function parseZoneFile(corefileText: Json | undefined): JsonObject {
+  return Object.fromEntries(listServerBlocks(corefileText).map(({ zone, servers }) => [zone, servers]))
+}
+
+/**
+ * Returns the Corefile text with exactly these zones, or undefined if no text is left. Other text stays, and
+ * so do further plugins of a zone.
+ */
+export function writeZoneFile(
+  corefileText: Json | undefined,
+  serversByZone: Json | undefined,
+): string | undefined {
+  const oldBlocks = listServerBlocks(corefileText)
+  const newBlockTexts = Object.entries(asMap(serversByZone)).map(([zone, servers]) => {
+    const oldBlock = oldBlocks.findLast((block) => block.zone === zone)
+    return oldBlock
+      ? replaceServers(oldBlock.text, asText(servers))
+      : formatServerBlock(zone, asText(servers))
   })
-  const parts = [asText(file).replaceAll(serverBlockPattern, ''), ...blocks]
-    .map((part) => part.trim())
-    .filter(Boolean)
+  const otherText = asText(corefileText).replaceAll(serverBlockPattern, '')
+  const parts = [otherText, ...newBlockTexts].map((part) => part.trim()).filter(Boolean)
   return parts.length > 0 ? `${parts.join('\n')}\n` : undefined
+}
+
+function listServerBlocks(corefileText: Json | undefined): readonly ServerBlock[] {
+  return [...asText(corefileText).matchAll(serverBlockPattern)].map((match) => {
+    const { zone = '', servers = '' } = match.groups ?? {}
+    return { zone, servers, text: match[0] }
+  })
+}
+
+function formatServerBlock(zone: string, servers: string): string {
+  return `${zone}:1053 {\n    errors\n    cache 30\n    forward . ${servers}\n}`
+}
+
+function replaceServers(blockText: string, servers: string): string {
+  return blockText.replace(forwardLinePattern, (_, prefix: string) => prefix + servers)
+}
+
+function asText(value: Json | undefined): string {
+  return typeof value === 'string' ? value : ''
 }
 
 function parseZone(text: string): Parsed<string> {
   const zone = text.trim().toLowerCase().replace(/\.$/, '')
-  return /^(?:svc\.)?cluster\.local$/.test(zone)
-    ? { ok: false, reason: t`The virtual cluster resolves ${zone} itself.` }
-    : formatValidators['dns-subdomain'](zone)
+  if (clusterZonePattern.test(zone))
+    return { ok: false, reason: t`The virtual cluster resolves ${zone} itself.` }
+  return formatValidators['dns-subdomain'](zone)
 }
 
-/** The forward plugin takes at most 15 servers, and before CoreDNS 1.14.4 no host names. */
+/** Accepts only IP addresses, because the forward plugin takes no host names before CoreDNS 1.14.4. */
 function parseServers(text: string): Parsed<string> {
-  const servers = [...new Set(text.split(/[\s,;]+/).filter(Boolean))]
-  return servers.length > 0 &&
-    servers.length <= 15 &&
-    servers.every((server) => parseIpAddress(server, { isStrict: true }))
-    ? { ok: true, value: servers.join(' ') }
-    : { ok: false, reason: t`Enter 1 to 15 IP addresses, such as 10.0.0.2, 10.0.0.3.` }
+  const servers = [...new Set(text.split(serverSeparatorPattern).filter(Boolean))]
+  const isCountAllowed = servers.length > 0 && servers.length <= maxServerCount
+  const areAllAddresses = servers.every((server) => parseIpAddress(server, { isStrict: true }))
+  if (isCountAllowed && areAllAddresses) return { ok: true, value: servers.join(' ') }
+  return { ok: false, reason: t`Enter 1 to 15 IP addresses, such as 10.0.0.2, 10.0.0.3.` }
 }
 
+/** Describes the form's editor for the zones, which has one row for each zone: `domain = list of servers`. */
 export const dnsZoneRows: RowShape = {
   type: 'object',
   rowNoun: () => t`DNS zone`,
